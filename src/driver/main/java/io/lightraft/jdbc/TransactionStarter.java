@@ -15,7 +15,6 @@ import io.lightraft.jdbc.transaction.BeginMode;
 import io.lightraft.jdbc.transaction.DeadlockResolver;
 import io.lightraft.jdbc.transaction.ThreadTransactions;
 import io.lightraft.jdbc.transaction.Transaction;
-import io.lightraft.jdbc.transaction.WriteForecast;
 import io.lightraft.jdbc.url.ConnectionUrl;
 import io.lightraft.jdbc.url.Property;
 import java.io.IOException;
@@ -34,7 +33,6 @@ final class TransactionStarter {
 
     private final boolean concurrent;
     private final AutoBeginPolicy policy;
-    private final WriteForecast forecast;
     private final DeadlockResolver deadlocks;
     private final Sender sender;
     private final Transaction transaction;
@@ -48,7 +46,6 @@ final class TransactionStarter {
         };
         concurrent = how.equals("concurrent") || url.isReadCommitted();
         policy = AutoBeginPolicy.of(url.cluster().hosts());
-        forecast = WriteForecast.of(url.cluster().hosts());
         this.deadlocks = deadlocks;
         this.sender = sender;
         this.transaction = transaction;
@@ -85,8 +82,7 @@ final class TransactionStarter {
         }
         boolean mayStayLocal =
                 mode == BeginMode.READ_COMMITTED && !firstSql.kind().isWriteOrLock();
-        boolean needsLeader = mayStayLocal ? forecast.expectsWrite(firstSql.text()) : mode != BeginMode.READONLY;
-        if (needsLeader) {
+        if (!mayStayLocal && mode != BeginMode.READONLY) {
             sender.stream().preferLeader();
         }
         try {
@@ -103,9 +99,6 @@ final class TransactionStarter {
                 throw Errors.of(error);
             }
             transaction.begin(firstSql.kind(), mode, choice);
-            if (mayStayLocal) {
-                transaction.beforeEnd(() -> forecast.learn(firstSql.text(), transaction.hasWritten()));
-            }
             reply.nextStep(); // from BEGIN to the caller's first step
             return reply;
         } catch (IOException e) {

@@ -230,23 +230,6 @@ class JdbcLeaderMoveTests {
     }
 
     @Test
-    void aNewConnectionBeginsWithAQueryAtTheLeaderOnlyIfAWriteFollowedItLastTime() throws Exception {
-        String query = "SELECT max(id) FROM t";
-        Connection earlier = beginReadCommittedAtFollower();
-        execute(earlier, query, "INSERT INTO t(v) VALUES(1)");
-        earlier.commit();
-
-        Connection afterWrite = beginReadCommittedAtFollower();
-        execute(afterWrite, query);
-        assertThat(isAt(leader, afterWrite)).isTrue();
-        afterWrite.commit();
-
-        Connection afterRead = beginReadCommittedAtFollower();
-        execute(afterRead, query);
-        assertThat(isAt(follower, afterRead)).isTrue();
-    }
-
-    @Test
     void theLeaderIsKnownOnceAnyConnectionHasOpenedThere() throws Exception {
         Connection first = connect(follower, leader);
         connect(follower, leader); // the leader's turn

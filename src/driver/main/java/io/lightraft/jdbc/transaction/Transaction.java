@@ -40,8 +40,6 @@ public final class Transaction {
     /** Null unless it is counted in {@link ThreadTransactions}. */
     private @Nullable Runnable leaveThread;
 
-    private @Nullable Runnable beforeEnd;
-
     private boolean isSavepoint;
     private String loss = "";
     private long number;
@@ -167,17 +165,7 @@ public final class Transaction {
         }
     }
 
-    /** Sets what runs once, as the open transaction ends or fails. */
-    public void beforeEnd(Runnable action) {
-        beforeEnd = action;
-    }
-
     private void finish() {
-        if (beforeEnd != null) {
-            beforeEnd.run();
-        }
-        beforeEnd = null;
-
         if (choice != null) {
             choice.finish();
         }
