@@ -92,15 +92,8 @@ public final class Database implements SqlEngine {
                 clusterSettings,
                 unfinished);
 
-        Writes writes = new Writes(
-                commands,
-                new HeavyWrites(client, commands),
-                new LockingWrites(client, commands),
-                new SchemaWrites(client, commands),
-                readers,
-                drops,
-                checks,
-                unfinished);
+        Writes writes =
+                new Writes(commands, new TransactionWrites(client, commands), readers, drops, checks, unfinished);
         feed = new FeedReads(
                 replicator, readers, commands, new Claims(replicator::leadership, cluster.claims(), System::nanoTime));
         Statistics statistics = new Statistics(this, reads, writes, readers, commands);

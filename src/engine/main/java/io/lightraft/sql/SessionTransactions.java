@@ -169,8 +169,9 @@ final class SessionTransactions {
         }
         if (control.isolation(session.isolation()) == Isolation.READ_COMMITTED) {
             if (!commands.rules().hasRowLocks()) {
-                open.failure = LockingWrites.NEEDS_UPGRADE.message(); // so that its statements don't run by themselves
-                open.failureCode = LockingWrites.NEEDS_UPGRADE.code();
+                open.failure =
+                        TransactionWrites.NEEDS_UPGRADE.message(); // so that its statements don't run by themselves
+                open.failureCode = TransactionWrites.NEEDS_UPGRADE.code();
                 answers.failed(open.failureCode, open.failure);
                 return;
             }

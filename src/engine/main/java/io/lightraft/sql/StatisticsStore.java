@@ -149,7 +149,7 @@ record StatisticsStore(Reads reads, Writes writes, ReaderPool readers, ClusterCo
                 reads.call(session, options),
                 new Step(StepKind.ENTRY, Command.Mode.ATOMIC, parsed, null),
                 new AnswerCounter(results));
-        StatementResult.Failed failure = HeavyWrites.lastFailure(results.results());
+        StatementResult.Failed failure = TransactionWrites.lastFailure(results.results());
         if (failure != null) {
             throw new SqlFailure(failure.code(), failure.message());
         }

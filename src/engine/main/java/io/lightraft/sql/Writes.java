@@ -25,15 +25,13 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Runs writes outside of transactions: as one log entry, or through {@link HeavyWrites} if they can't be one. Both ways
+ * Runs writes outside of transactions: as one log entry, or through {@link TransactionWrites} if they can't be one. Both ways
  * end in a {@link WriteOutcome}, from which the answers are made. Thread-safe.
  */
 final class Writes {
 
     private final ClusterCommands commands;
-    private final HeavyWrites heavy;
-    private final LockingWrites locking;
-    private final SchemaWrites schema;
+    private final TransactionWrites transactions;
     private final ReaderPool readers;
     private final TableDrops drops;
     private final SchemaChecks checks;
@@ -42,17 +40,13 @@ final class Writes {
 
     Writes(
             ClusterCommands commands,
-            HeavyWrites heavy,
-            LockingWrites locking,
-            SchemaWrites schema,
+            TransactionWrites transactions,
             ReaderPool readers,
             TableDrops drops,
             SchemaChecks checks,
             UnfinishedWork unfinished) {
         this.commands = commands;
-        this.heavy = heavy;
-        this.locking = locking;
-        this.schema = schema;
+        this.transactions = transactions;
         this.readers = readers;
         this.drops = drops;
         this.checks = checks;
@@ -85,9 +79,9 @@ final class Writes {
     private WriteOutcome run(RequestContext call, Step step, Command.Write write) throws IOException {
         Runnable onEnd = unfinished.begin();
         try {
-            return locking.isNeededFor(call.session(), step)
-                    ? locking.run(call, step, write)
-                    : schema.withTablesLocked(call, step, write, () -> runWithoutRowLocks(call, step, write));
+            return transactions.needsRowLocks(call.session(), step)
+                    ? transactions.runWithRowLocks(call, step, write)
+                    : transactions.withTablesLocked(call, step, write, () -> runWithoutRowLocks(call, step, write));
         } finally {
             onEnd.run();
         }
@@ -95,7 +89,7 @@ final class Writes {
 
     private WriteOutcome runWithoutRowLocks(RequestContext call, Step step, Command.Write write) throws IOException {
         if (needsLock(call.session(), step)) {
-            return heavy.run(call, write, false);
+            return transactions.runHeavy(call, write, false);
         }
         // Only an entry expires old keys, so a write with a key always tries one.
         boolean maySkipEntry = step.key() == null && step.statements().size() == 1;
@@ -110,7 +104,7 @@ final class Writes {
                     throw e;
                 }
                 // Only running it shows whether it needs space: a start may send CREATE TABLE IF NOT EXISTS.
-                return heavy.run(call, write, false);
+                return transactions.runHeavy(call, write, false);
             }
             WriteOutcome outcome = WriteOutcome.of(call.session().meter().ran(results));
             if (!(outcome instanceof WriteOutcome.TooHeavy)) {
@@ -125,7 +119,7 @@ final class Writes {
         boolean isRehearsed = maySkipEntry
                 && commands.rules().hasSchemaLocks()
                 && Rehearsal.isPossibleFor(step.statements().get(0).text());
-        return heavy.run(call, write, concurrent || isRehearsed);
+        return transactions.runHeavy(call, write, concurrent || isRehearsed);
     }
 
     /** An entry would take an index whose build has just begun for one that exists. The leader's trial doesn't. */

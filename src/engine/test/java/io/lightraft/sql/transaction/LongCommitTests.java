@@ -13,6 +13,8 @@ import io.lightraft.sql.transaction.protocol.TransactionFates;
 import io.lightraft.sql.transaction.protocol.TransactionReply;
 import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
+import io.lightraft.sql.transaction.protocol.TransactionRequest.Locking;
+import io.lightraft.sql.transaction.protocol.TransactionRequest.Purpose;
 import io.lightraft.sql.transaction.protocol.TransactionTime;
 import java.io.IOException;
 import java.time.Duration;
@@ -49,7 +51,7 @@ class LongCommitTests {
         BusyLeader leader = new BusyLeader(isLate);
         ClientTransaction transaction = new ClientTransaction(leader, SessionValues.NONE, () -> "");
         Deadline deadline = leader.deadlineIn(TIMEOUT.toNanos());
-        transaction.runHeavy(Command.Write.EMPTY, false, deadline, WORK);
+        transaction.runAlone(Command.Write.EMPTY, Purpose.HEAVY_WRITE, Locking.WAIT, deadline, WORK);
         return transaction.commit(null, deadline, WORK).status();
     }
 

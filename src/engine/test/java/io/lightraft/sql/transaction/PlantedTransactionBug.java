@@ -129,7 +129,7 @@ enum PlantedTransactionBug {
             "false",
             "transaction.ResumeTests#whatIsExpensiveToRepeatTakesTheWriteLock"),
     A_KEYED_WRITE_IS_ANSWERED_FROM_ITS_TRIAL(
-            "HeavyWrites.java",
+            "TransactionWrites.java",
             "withUnlogged(logged, trial) : applied;",
             "withUnlogged(logged, trial) : new WriteOutcome.Answered(trial);",
             "transaction.EveryWayTests#everyWayGivesTheAnswersAndRowsOfPlainSqlite"),

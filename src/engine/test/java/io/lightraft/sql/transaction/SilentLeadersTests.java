@@ -15,6 +15,8 @@ import io.lightraft.sql.transaction.protocol.TransactionFates;
 import io.lightraft.sql.transaction.protocol.TransactionReply;
 import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
+import io.lightraft.sql.transaction.protocol.TransactionRequest.Locking;
+import io.lightraft.sql.transaction.protocol.TransactionRequest.Purpose;
 import io.lightraft.sql.transaction.protocol.TransactionTime;
 import java.io.IOException;
 import java.time.Duration;
@@ -52,7 +54,7 @@ class SilentLeadersTests {
     private TransactionReply sendWhileLeadersDie(int deaths) {
         Command.Write write = new Command.Write(List.of(Statement.of("DELETE FROM t")), Command.Mode.EACH);
         return new ClientTransaction(new DyingLeaders(deaths), SessionValues.NONE, () -> "")
-                .runHeavy(write, false, Deadline.in(TIMEOUT), TIMEOUT);
+                .runAlone(write, Purpose.HEAVY_WRITE, Locking.WAIT, Deadline.in(TIMEOUT), TIMEOUT);
     }
 
     /** Each of the first leaders dies of the request, and the next node takes over. */

@@ -172,10 +172,19 @@ public final class ClientTransaction {
                 : run(Command.Write.EMPTY, Locking.RENEW, deadline, work);
     }
 
-    /** Runs a write with row locks, as all that this transaction does. */
-    public TransactionReply runAutoCommit(Command.Write write, Locking locking, Deadline deadline, Duration work) {
-        lockRows(RowLocking.ON);
-        return run(write, locking, Purpose.AUTO_COMMIT, deadline, work);
+    /**
+     * Runs an auto-commit write as all that this transaction does.
+     *
+     * @return the reply; for a heavy write whose key was used before, COMMITTED with the earlier results
+     */
+    public TransactionReply runAlone(
+            Command.Write write, Purpose purpose, Locking locking, Deadline deadline, Duration work) {
+        if (purpose == Purpose.HEAVY_WRITE) {
+            concurrent = locking == Locking.AS_NEEDED;
+        } else {
+            lockRows(RowLocking.ON);
+        }
+        return run(write, locking, purpose, deadline, work);
     }
 
     /**
@@ -236,18 +245,6 @@ public final class ClientTransaction {
         Command.Write command = new Command.Write(List.of(query), Mode.EACH, session, null);
         Options options = options(Locking.AS_NEEDED, "", Purpose.INTERACTIVE).inPages();
         return runAt(Objects.requireNonNull(host), command, options, deadline, work);
-    }
-
-    /**
-     * Runs a heavy write as all that this transaction does. With an idempotency key, the log keeps all its results.
-     *
-     * @param shared whether to run it as a concurrent transaction, rather than with the write lock
-     * @return the reply; COMMITTED with the earlier results if the key was used before
-     */
-    public TransactionReply runHeavy(Command.Write write, boolean shared, Deadline deadline, Duration work) {
-        concurrent = shared;
-        Locking locking = shared ? Locking.AS_NEEDED : Locking.WAIT;
-        return run(write, locking, Purpose.HEAVY_WRITE, deadline, work);
     }
 
     /**
