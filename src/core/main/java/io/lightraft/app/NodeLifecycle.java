@@ -8,6 +8,7 @@ import io.lightraft.node.transport.HttpTransport;
 import io.lightraft.node.transport.RpcListener;
 import io.lightraft.server.http.HttpListener;
 import io.lightraft.server.tcp.QueryListener;
+import io.lightraft.sql.LeaderWarmUp;
 import io.lightraft.sql.ReaderPool;
 import io.lightraft.sql.UnfinishedWork;
 import io.lightraft.sql.Upkeep;
@@ -35,6 +36,7 @@ final class NodeLifecycle implements SmartLifecycle {
     private final ReaderPool readers;
     private final ChangeFeed feed;
     private final Upkeep upkeep;
+    private final LeaderWarmUp warmUp;
     private final @Nullable ContinuousBackup backup;
     private volatile boolean running;
 
@@ -50,6 +52,7 @@ final class NodeLifecycle implements SmartLifecycle {
             ReaderPool readers,
             ChangeFeed feed,
             Upkeep upkeep,
+            LeaderWarmUp warmUp,
             @Nullable ContinuousBackup backup) {
         this.backup = backup;
         this.transactions = transactions;
@@ -57,6 +60,7 @@ final class NodeLifecycle implements SmartLifecycle {
         this.readers = readers;
         this.feed = feed;
         this.upkeep = upkeep;
+        this.warmUp = warmUp;
         this.transport = transport;
         this.replica = replica;
         this.rpcListener = rpcListener;
@@ -83,6 +87,7 @@ final class NodeLifecycle implements SmartLifecycle {
                 backup.start();
             }
             upkeep.start();
+            warmUp.start();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -93,6 +98,7 @@ final class NodeLifecycle implements SmartLifecycle {
         running = false;
         StopSchedule schedule = new StopSchedule(System::nanoTime);
         upkeep.stop();
+        warmUp.stop();
         if (httpListener != null) {
             httpListener.stopAccepting();
         }

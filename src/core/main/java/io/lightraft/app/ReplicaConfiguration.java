@@ -20,6 +20,7 @@ import io.lightraft.node.transport.RpcListener;
 import io.lightraft.server.http.HttpListener;
 import io.lightraft.server.tcp.QueryListener;
 import io.lightraft.sql.Database;
+import io.lightraft.sql.LeaderWarmUp;
 import io.lightraft.sql.ReaderPool;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.StatementResult;
@@ -103,6 +104,7 @@ class ReplicaConfiguration {
 
     @Bean
     NodeLifecycle nodeLifecycle(
+            NodeConfig node,
             HttpTransport transport,
             Replica<List<StatementResult>> replica,
             @Nullable RpcListener rpcListener,
@@ -124,6 +126,7 @@ class ReplicaConfiguration {
                 readers,
                 feed,
                 database.upkeep(),
+                new LeaderWarmUp(node.id(), replica),
                 backup);
     }
 }
