@@ -15,9 +15,13 @@ public record Counts(long rowid, long changes, long rowsAffected) {
     public Counts after(StatementResult result) {
         if (result instanceof StatementResult.Changed changed) {
             return new Counts(changed.lastInsertRowid(), changed.rowsAffected(), changed.rowsAffected());
-        } else if (result instanceof StatementResult.Rows rows && rows.rowsAffected() >= 0) {
-            return new Counts(rows.lastInsertRowid(), rows.rowsAffected(), rows.rowsAffected());
+        } else if (result instanceof StatementResult.Rows rows) {
+            return rows.rowsAffected() < 0
+                    ? this
+                    : new Counts(rows.lastInsertRowid(), rows.rowsAffected(), rows.rowsAffected());
+        } else if (result instanceof StatementResult.Failed) {
+            return this;
         }
-        return this;
+        throw new IllegalStateException("unknown result " + result);
     }
 }

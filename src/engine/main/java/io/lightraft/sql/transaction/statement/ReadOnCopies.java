@@ -176,6 +176,8 @@ public final class ReadOnCopies {
                     keys.add(withStrings(insert.values().subList(0, table.keyWidth())));
                 } else if (isInTable && change instanceof RowChange.OfOldRow old) {
                     keys.add(withStrings(old.key()));
+                } else if (isInTable && !(change instanceof RowChange.Sequence)) {
+                    throw new IllegalStateException("unknown change " + change);
                 }
             }
         }
