@@ -146,6 +146,10 @@ public record OldRules(TransactionConnection connection) {
         connection.continueFrom(after);
         if (isSame) {
             return sent;
+        } else if (givesAnswer(writes, changes, before) && !writes.get(0).removesParent()) {
+            RecordedStatement byKey = new RecordedStatement(writes.get(0).bound(), ANY_MOMENT);
+            connection.write(byKey);
+            return byKey;
         } else if (!mayUseKeys) {
             throw new ConflictException(Conflict.ofRows(sent.statement().sql()));
         }
