@@ -66,6 +66,14 @@ class PartialReplayTests {
     }
 
     @Test
+    void aReadWhoseTablesAreUnknownSeesAllWrites() {
+        Client client = parked(NOTE, SELL);
+
+        assertThat(client.rows("SELECT text FROM note WHERE (SELECT count(*) FROM sqlite_schema) > 0"))
+                .isEqualTo("'a'");
+    }
+
+    @Test
     void aForeignKeyFindsItsParent() {
         Client client = parked("INSERT INTO product VALUES(2, 0)", NOTE).run("INSERT INTO line VALUES(2)");
 

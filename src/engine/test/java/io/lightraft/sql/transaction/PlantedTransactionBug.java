@@ -42,7 +42,7 @@ enum PlantedTransactionBug {
             "transaction/replay/TransactionRecord.java",
             "return services.tables().analysis(settings(), text);",
             "var real = services.tables().analysis(settings(), text); return real.reads().isAll() ? new StatementAnalysis(TableSet.NONE, real.writes(), real.cost(), real.access()) : real;",
-            "transaction.SerializabilityTests#everyAnswerAndAllContentAreThoseOfTheSerialOrder"),
+            "transaction.PartialReplayTests#aReadWhoseTablesAreUnknownSeesAllWrites"),
     WRITES_ARE_LEFT_OUT_ON_A_LATER_STATE(
             "transaction/statement/Workspace.java",
             "!replayer.isCurrent()",
@@ -52,7 +52,7 @@ enum PlantedTransactionBug {
             "transaction/replay/Steps.java",
             "needed = needed.union(lastAdded);",
             "",
-            "transaction.GeneratedPartialReplayTests#everyAnswerIsThatOfPlainSqlite"),
+            "transaction.PartialReplayTests#aWriteRunsAfterThoseThatItHasRead"),
     A_WRITE_THAT_IS_LEFT_OUT_LEAVES_NO_ROWID(
             "transaction/replay/TransactionRecord.java",
             "connection.continueFrom(before);",
@@ -183,6 +183,11 @@ enum PlantedTransactionBug {
             "giveBackWriteLock(queued.pending());",
             "",
             "transaction.RowLockTests#replays"),
+    STATEMENTS_ARE_REPLAYED_ON_TABLES_THAT_OTHERS_HAVE_CHANGED(
+            "transaction/replay/TransactionRecord.java",
+            "lockedTables.firstChanged(services.tables())",
+            "Optional.<String>empty()",
+            "transaction.RowLockTests#withTemporaryTables"),
     A_SOFT_LOCK_NEVER_GIVES_WAY(
             "transaction/lock/LockTable.java", "!passSoftLock(cycle)", "true", "transaction.RowLockTests#replays"),
     A_FAILED_MEMBER_MOVES_THE_BASE(

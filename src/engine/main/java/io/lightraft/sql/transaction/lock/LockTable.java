@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
@@ -242,12 +243,20 @@ public final class LockTable<T> {
         return new Granted<>();
     }
 
-    /** Lets one member of a cycle pass the next one. Returns false if each waits for a lock that is really needed. */
+    /**
+     * Lets one member of a cycle pass the next one. Returns false if each waits for a lock that is really needed. Whoever
+     * holds a soft lock that is passed will probably fail, and a holder of rows only if they are changed.
+     */
     private boolean passSoftLock(List<Request> cycle) {
+        return passFirst(cycle, (member, held) -> member.isSoft() && !held.isSoft())
+                || passFirst(cycle, (member, held) -> member.isSoft() || held.isSoft());
+    }
+
+    private boolean passFirst(List<Request> cycle, BiPredicate<Request, Claim> mayPass) {
         for (int i = 0; i < cycle.size(); i++) {
             Request member = cycle.get(i);
             Owner next = cycle.get((i + 1) % cycle.size()).owner;
-            if (member.isSoft() || blockers(member).stream().allMatch(held -> held.owner != next || held.isSoft())) {
+            if (blockers(member).stream().allMatch(held -> held.owner != next || mayPass.test(member, held))) {
                 member.passed.add(next);
                 passes++;
                 return true;

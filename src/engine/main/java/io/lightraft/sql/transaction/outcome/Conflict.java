@@ -45,6 +45,13 @@ public record Conflict(String cause, String statement) {
                 "");
     }
 
+    public static Conflict ofTable(String table) {
+        return new Conflict(
+                "another write may have changed " + Token.quoted(table)
+                        + ", which this transaction had locked as a whole",
+                "");
+    }
+
     /** The failure of a deferred transaction, which keeps its snapshot. */
     public StatementResult.Failed ofSnapshot() {
         return new StatementResult.Failed(

@@ -109,7 +109,9 @@ public final class Replayer {
         } else if (!record.fitsGeneration(connection)) {
             return Optional.of(Conflict.SCHEMA);
         }
-        return Optional.ofNullable(record.rowids().lostIn()).map(Conflict::ofRowid);
+        return Optional.ofNullable(record.rowids().lostIn())
+                .map(Conflict::ofRowid)
+                .or(() -> record.overtakenIn().map(Conflict::ofTable));
     }
 
     private void replayOrConflict(Predicate<Read> isNeeded) throws SQLException, TransactionEndedException {

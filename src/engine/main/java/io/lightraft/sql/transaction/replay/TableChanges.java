@@ -6,17 +6,19 @@ import io.lightraft.sql.analysis.StatementAnalysis;
 import io.lightraft.sql.analysis.TableSet;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.RecordedStatement;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.text.SqlText;
-import java.util.HashMap;
+import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 
 /**
  * Knows which tables the applied entries may have changed, and when. The apply worker only hands the entries over, before
- * it commits them. They are analyzed by whoever asks. Thread-safe.
+ * it commits them. Their statements are analyzed by whoever asks. Thread-safe.
  */
 public final class TableChanges {
 
@@ -33,13 +35,11 @@ public final class TableChanges {
     /** The index of the last entry that was not analyzed, and so may have changed any table. */
     private volatile long allChangedAt;
 
-    /** The index of the last entry that changed each table. This and the fields below are guarded by this. */
-    private final Map<String, Long> changedAt = new HashMap<>();
+    /** The index of the last entry that changed each table. */
+    private final Map<String, Long> changedAt = new ConcurrentHashMap<>();
 
-    /** The index of the last analyzed entry whose tables could not be told, or have been forgotten. */
+    /** The index of the last analyzed entry whose tables could not be told. Guarded by this. */
     private long unknownChangedAt;
-
-    private int generation;
 
     /** @param isNeeded whether any transaction is open */
     public TableChanges(SqliteStateMachine machine, BooleanSupplier isNeeded) {
@@ -55,13 +55,38 @@ public final class TableChanges {
                 || command instanceof Command.Register) {
             return;
         }
+        if (command instanceof Command.Transaction transaction
+                && isNeeded.getAsBoolean()
+                && noteRowsOf(transaction, entry.index())) {
+            return;
+        }
         boolean hasStatements = command instanceof Command.Write || command instanceof Command.Transaction;
         boolean isWorthAnalyzing =
                 hasStatements && entry.command().remaining() <= MAX_ENTRY_BYTES && isNeeded.getAsBoolean();
         if (!isWorthAnalyzing || !unanalyzed.offer(new Entry(entry.index(), command))) {
             allChangedAt = entry.index();
             unanalyzed.clear();
+            changedAt.clear(); // which forgets dropped tables too
         }
+    }
+
+    /** Returns whether it has only rows, which name their tables and so need no analysis. */
+    private boolean noteRowsOf(Command.Transaction transaction, long index) {
+        for (RecordedStatement statement : transaction.statements()) {
+            if (statement.rows().isEmpty()) {
+                return false;
+            }
+            noteChange(statement.rows().get().tables(), index);
+        }
+        return true;
+    }
+
+    private void noteChange(Collection<String> tables, long index) {
+        tables.forEach(table -> changedAt.merge(table, index, Math::max));
+    }
+
+    long appliedIndex() {
+        return machine.appliedIndex();
     }
 
     /** Whether an entry after that index may have changed one of the tables. Counts those that are being applied. */
@@ -69,7 +94,7 @@ public final class TableChanges {
         for (Entry entry = unanalyzed.poll(); entry != null; entry = unanalyzed.poll()) {
             analyze(entry);
         }
-        if (tables.isAll() || allChangedAt > index || unknownChangedAt > index) {
+        if (tables.isAll() || unknownChangedAt > index) {
             return true;
         }
         for (String table : tables.names()) {
@@ -77,23 +102,18 @@ public final class TableChanges {
                 return true;
             }
         }
-        return false;
+        return allChangedAt > index; // last, as the tables may have been cleared meanwhile
     }
 
     private void analyze(Entry entry) {
-        int current = machine.writeGate().generation();
-        if (current != generation) { // forget dropped tables
-            generation = current;
-            changedAt.values().forEach(index -> unknownChangedAt = Math.max(unknownChangedAt, index));
-            changedAt.clear();
-        }
-        CommandWrites writes = new CommandWrites(machine.analyzer(), current);
+        CommandWrites writes =
+                new CommandWrites(machine.analyzer(), machine.writeGate().generation());
         writes.add(entry.command);
         TableSet written = writes.tables();
         if (written.isAll()) {
             unknownChangedAt = entry.index;
         } else {
-            written.names().forEach(table -> changedAt.put(table, entry.index));
+            noteChange(written.names(), entry.index);
         }
     }
 

@@ -76,7 +76,14 @@ public final class TransactionRecord implements AutoCloseable {
             TableSet inputs) {}
 
     /** All that ROLLBACK TO goes back to. */
-    private record Savepoint(String name, RecordedLog.End end, int steps, int locks, int settings, Replays replays) {}
+    private record Savepoint(
+            String name,
+            RecordedLog.End end,
+            int steps,
+            int locks,
+            int settings,
+            Replays replays,
+            LockedTables tables) {}
 
     private final Isolation isolation;
     private final TransactionRowids rowids;
@@ -93,8 +100,8 @@ public final class TransactionRecord implements AutoCloseable {
     private final List<Savepoint> savepoints = new ArrayList<>();
     private final List<Statement> settings = new ArrayList<>();
 
-    /** Those that its statements have locked as a whole. ROLLBACK TO may have released some. */
-    private final Set<String> lockedTables = new HashSet<>();
+    /** Those that its logged statements have locked as a whole. */
+    private LockedTables lockedTables = LockedTables.NONE;
 
     /** The tables in which FOR UPDATE has locked rows. */
     private final Set<String> withLockedRows = new HashSet<>();
@@ -531,8 +538,17 @@ public final class TransactionRecord implements AutoCloseable {
         replays = replays.withStatements();
     }
 
+    /** Notes the tables of a write that is logged as a statement. The transaction must have the write lock. */
     public void addLockedTables(Set<String> tables) {
-        lockedTables.addAll(tables);
+        lockedTables = lockedTables.with(tables, services.tables().appliedIndex());
+    }
+
+    /**
+     * Returns a table that another write may have changed in spite of its lock. A replay could then store other rows than the
+     * transaction has written, with the same answers. A migration is meant to apply to the newest rows.
+     */
+    Optional<String> overtakenIn() {
+        return hasChangedDefinitions() ? Optional.empty() : lockedTables.firstChanged(services.tables());
     }
 
     public void noteLockedRowsIn(String table) {
@@ -540,7 +556,7 @@ public final class TransactionRecord implements AutoCloseable {
     }
 
     public boolean hasLocked(Set<String> tables) {
-        return lockedTables.containsAll(tables);
+        return lockedTables.includes(tables);
     }
 
     /** Returns the texts of its statements, if it {@link #recordsReads} and {@link #canWait}. */
@@ -569,7 +585,8 @@ public final class TransactionRecord implements AutoCloseable {
         replays = replays.withStatements().nowhere();
         steps.truncate(0);
         reads.clear();
-        savepoints.replaceAll(saved -> new Savepoint(saved.name, saved.end, 0, saved.locks, saved.settings, replays));
+        savepoints.replaceAll(
+                saved -> new Savepoint(saved.name, saved.end, 0, saved.locks, saved.settings, replays, saved.tables));
     }
 
     /** Stops keeping what a replay needs if that has become too much, unless its row locks rely on replays. */
@@ -648,7 +665,8 @@ public final class TransactionRecord implements AutoCloseable {
 
     /** Marks the present, after the SAVEPOINT itself was added. */
     public void addSavepoint(String name) {
-        savepoints.add(new Savepoint(name, log.end(), steps.size(), locker.count(), settings.size(), replays));
+        savepoints.add(
+                new Savepoint(name, log.end(), steps.size(), locker.count(), settings.size(), replays, lockedTables));
     }
 
     public OptionalInt findSavepoint(String name) {
@@ -669,6 +687,7 @@ public final class TransactionRecord implements AutoCloseable {
         steps.truncate(saved.steps);
         reads.removeIf(read -> read.position >= saved.end.statements());
         replays = saved.replays;
+        lockedTables = saved.tables;
         locker.releaseAfter(saved.locks);
         ownSchema = null;
         List<Statement> later = settings.subList(saved.settings, settings.size());

@@ -49,15 +49,14 @@ record StatementWrite(Attempt attempt, Statement statement) {
             return blocked.get();
         }
         attempt.locks.hold(tables);
-        record.addLockedTables(tables.tables());
         showLastCount(connection);
         if (head().changesSchema()) {
             record.willChangeSchema(connection);
         }
-        return runLocked(connection);
+        return runLocked(connection, tables);
     }
 
-    private Outcome runLocked(TransactionConnection connection) throws SQLException, TransactionLost {
+    private Outcome runLocked(TransactionConnection connection, LockSet tables) throws SQLException, TransactionLost {
         TransactionRecord record = attempt.record;
         long schemaVersion = head().countsRows() ? 0 : connection.schemaVersion();
         Execution run = attempt.write(connection, statement);
@@ -69,6 +68,7 @@ record StatementWrite(Attempt attempt, Statement statement) {
             return attempt.answer(run.result());
         }
         record.logStatements();
+        record.addLockedTables(tables.tables());
         if (!head().countsRows() && connection.schemaVersion() != schemaVersion) {
             record.changeDefinitions();
         }
