@@ -156,7 +156,7 @@ final class OverdueTransactions {
 
     private Optional<Ending> exceededWhileIdle(ServedTransaction served, long nowNanos) {
         long idleMillis = served.millisSinceProgress(nowNanos);
-        if (idleMillis > LEASE_MILLIS && served.isLeased()) {
+        if (served.millisSinceRenewal(nowNanos) > LEASE_MILLIS && served.isLeased()) {
             return Optional.of(EndReason.LEASE_EXPIRED.ending(LEASE_MILLIS));
         } else if (idleMillis > limits.idleMillis() && !served.isLeased()) {
             return Optional.of(EndReason.IDLE.ending(limits.idleMillis()));

@@ -68,6 +68,9 @@ final class ServedTransaction {
     /** Like {@link #usedNanos}, but without the renewals of a lease, which the client's program knows nothing of. */
     private volatile long workedNanos;
 
+    /** Like {@link #usedNanos}, but with all renewals: the lease must still hold when the write lock is given up. */
+    private volatile long renewedNanos;
+
     ServedTransaction(
             NodeId origin, LeaderTransaction transaction, TransactionRequest.Options first, LeaderServices leader) {
         rowLocking = first.rowLocking();
@@ -80,6 +83,7 @@ final class ServedTransaction {
         startNanos = leader.time().nanoTime();
         usedNanos = startNanos;
         workedNanos = startNanos;
+        renewedNanos = startNanos;
     }
 
     /** Answers a request. A repeated request is not run again, but gets the same reply. */
@@ -132,6 +136,7 @@ final class ServedTransaction {
         if (!isRenewal(request) || transaction.state().writeLock().isEmpty()) {
             usedNanos = now;
         }
+        renewedNanos = now;
     }
 
     private static boolean isRenewal(TransactionRequest request) {
@@ -243,6 +248,10 @@ final class ServedTransaction {
     long millisSinceProgress(long nowNanos) {
 
         return TimeUnit.NANOSECONDS.toMillis(Math.min(nowNanos - usedNanos, nowNanos - transaction.waitEndNanos()));
+    }
+
+    long millisSinceRenewal(long nowNanos) {
+        return TimeUnit.NANOSECONDS.toMillis(nowNanos - renewedNanos);
     }
 
     /** Describes the transaction for operators. */
