@@ -162,7 +162,10 @@ public final class Capture {
             if (!schema.isLoaded()) { // a rollback has dropped the hooks, and the statement may have run again
                 return hasFailed ? new Captured(result, ChangedRows.NONE) : Missed.UNSUPPORTED;
             }
-            return new Captured(result, touched.compare(hasFailed));
+            if (hasFailed && compilesOnlyWithoutHooks(sql)) {
+                return Missed.UNSUPPORTED;
+            }
+            return new Captured(result, schema.isLoaded() ? touched.compare(hasFailed) : ChangedRows.NONE);
         } catch (Miss miss) {
             return miss.why;
         } catch (IOException e) {
@@ -172,6 +175,27 @@ public final class Capture {
                 throw e;
             }
             return Missed.UNSUPPORTED; // a row can't be read within the limits on lengths and columns
+        }
+    }
+
+    /** With a trigger, SQLite checks more of the schema, such as the foreign keys of a parent's children. */
+    private boolean compilesOnlyWithoutHooks(String sql) throws SQLException {
+        if (compiles(sql)) {
+            return false;
+        }
+        schema.unload();
+        return compiles(sql);
+    }
+
+    private boolean compiles(String sql) throws SQLException {
+        try {
+            writer.connection().prepareStatement(sql).close();
+            return true;
+        } catch (SQLException e) {
+            if (!SqlErrors.isDeterministic(e)) {
+                throw e;
+            }
+            return false;
         }
     }
 

@@ -18,7 +18,6 @@ import java.util.stream.Stream;
  * @param own the locks in the table that it names
  * @param otherRows the locks on rows that it has found in other tables
  * @param newKeys the locks on its remaining new rows and unique keys, and on their parents
- * @param hasCounted whether a counter of AUTOINCREMENT may have advanced, even if nothing is logged
  */
 public record ChangedRows(
         Set<String> tables,
@@ -28,7 +27,6 @@ public record ChangedRows(
         OwnLocks own,
         LockSet otherRows,
         LockSet newKeys,
-        boolean hasCounted,
         Optional<Draw> draw) {
 
     /**
@@ -40,15 +38,7 @@ public record ChangedRows(
     public record Draw(RowChanges changes, LockSet locks) {}
 
     static final ChangedRows NONE = new ChangedRows(
-            Set.of(),
-            Set.of(),
-            Set.of(),
-            Map.of(),
-            new OwnLocks(),
-            new LockSet(),
-            new LockSet(),
-            false,
-            Optional.empty());
+            Set.of(), Set.of(), Set.of(), Map.of(), new OwnLocks(), new LockSet(), new LockSet(), Optional.empty());
 
     /** Whether it has neither changed nor met a row. */
     public boolean isEmpty() {

@@ -62,7 +62,6 @@ final class Differences implements AutoCloseable {
     private final Set<String> sequences = new TreeSet<>();
     private final LockSet drawnRows = new LockSet();
     private boolean hasRecords;
-    private boolean hasCommands;
     private boolean generatesOwnRowids;
 
     /** @param later is closed with this */
@@ -236,7 +235,6 @@ final class Differences implements AutoCloseable {
         insertions.write(index, new RowChange.Insert(values, NO_COLUMNS));
         tables.add(nameOf(index));
         newKeys.add(lockOf(index, values), LockMode.UPDATE);
-        hasCommands = true;
     }
 
     /** @param table spelled as in the schema */
@@ -253,19 +251,14 @@ final class Differences implements AutoCloseable {
         return hasRecords;
     }
 
-    boolean hasCommands() {
-        return hasCommands;
-    }
-
     boolean fitLimits() {
         return own.found().size() + own.keys().size() + otherRows.size() + newKeys.size() <= context.maxLocks()
                 && out.size() - start + later.size() <= context.maxBytes();
     }
 
-    ChangedRows finish(boolean hasCounted) throws IOException {
+    ChangedRows finish() throws IOException {
         later.read(0, later.size()).transferTo(out);
-        return new ChangedRows(
-                tables, withInsertions, withRemovals, highestRowids, own, otherRows, newKeys, hasCounted, draw());
+        return new ChangedRows(tables, withInsertions, withRemovals, highestRowids, own, otherRows, newKeys, draw());
     }
 
     private Optional<ChangedRows.Draw> draw() {

@@ -160,15 +160,14 @@ final class TouchedRows implements AutoCloseable {
         if (hasFailed && !differences.hasRecords()) {
             return ChangedRows.NONE; // SQLite has undone its commands too
         }
-        boolean hasRecords = differences.hasRecords() || differences.hasCommands();
-        for (StoredTable table : hasRecords ? counted : Set.<StoredTable>of()) {
+        for (StoredTable table : counted) { // even if no row is left
             List<@Nullable Object> row =
                     writer.cache().row("SELECT seq FROM main.sqlite_sequence WHERE name = ?", table.name());
             if (!row.isEmpty() && row.get(0) instanceof Long value) {
                 differences.addSequence(table.name(), value);
             }
         }
-        return differences.finish(/* hasCounted= */ !counted.isEmpty());
+        return differences.finish();
     }
 
     /** Returns whether the changes are still within their limits. */

@@ -162,8 +162,8 @@ final class RowWrite {
         Execution run = trial.run;
         ChangedRows rows = trial.rows;
         if (rows.isEmpty()) {
-            if (rows.hasCounted() || rows.draw().isPresent()) {
-                undo(); // an INSERT that skips its row still advances AUTOINCREMENT
+            if (rows.draw().isPresent()) {
+                undo();
             } else {
                 workspace.forgetTrial();
             }
