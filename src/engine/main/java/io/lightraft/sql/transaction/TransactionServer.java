@@ -36,6 +36,7 @@ import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.RowLocking;
 import io.lightraft.sql.transaction.protocol.TransactionTime;
+import io.lightraft.sql.transaction.replay.LocklessWrites;
 import io.lightraft.sql.transaction.replay.RecordServices;
 import io.lightraft.sql.transaction.replay.SharedPlans;
 import io.lightraft.sql.transaction.replay.TableChanges;
@@ -187,7 +188,11 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         connections = new TransactionConnections(machine, watchdog, time);
         machine.onRowWritten(reservations::canBeLostIn, reservations::written);
         changes = new TableChanges(machine, () -> slots.taken() > 0);
-        machine.beforeEachCommand(changes::willApply);
+        LocklessWrites lockless = new LocklessWrites(new TableChanges(machine, () -> slots.taken() > 0));
+        machine.beforeEachCommand((entry, command) -> {
+            changes.willApply(entry, command);
+            lockless.willApply(entry, command);
+        });
         SharedWriter writer = new SharedWriter(connections, machine.writeGate(), writerThread);
         Supplier<GroupCheck> checks = () -> new GroupCheck(connections, reservations, stats, machine);
         services = new LeaderServices(
@@ -201,6 +206,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
                         new SharedPlans(),
                         connections,
                         changes,
+                        lockless,
                         stats.replays(),
                         machine.file(),
                         limits.recordedBytes(),

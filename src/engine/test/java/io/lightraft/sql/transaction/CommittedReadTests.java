@@ -13,6 +13,7 @@ import io.lightraft.sql.transaction.lock.LockTable;
 import io.lightraft.sql.transaction.lock.RowLocks;
 import io.lightraft.sql.transaction.outcome.EndReason;
 import io.lightraft.sql.transaction.protocol.TransactionTime;
+import io.lightraft.sql.transaction.replay.LocklessWrites;
 import io.lightraft.sql.transaction.replay.RecordServices;
 import io.lightraft.sql.transaction.replay.Replayer;
 import io.lightraft.sql.transaction.replay.SharedPlans;
@@ -64,6 +65,7 @@ class CommittedReadTests {
                         new SharedPlans(),
                         connections,
                         changes,
+                        new LocklessWrites(new TableChanges(leader.machine, () -> true)),
                         new StatementStats(name -> false),
                         leader.machine.file(),
                         Long.MAX_VALUE,

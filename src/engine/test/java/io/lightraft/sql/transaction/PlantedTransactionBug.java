@@ -185,8 +185,8 @@ enum PlantedTransactionBug {
             "transaction.RowLockTests#replays"),
     STATEMENTS_ARE_REPLAYED_ON_TABLES_THAT_OTHERS_HAVE_CHANGED(
             "transaction/replay/TransactionRecord.java",
-            "lockedTables.firstChanged(services.tables())",
-            "Optional.<String>empty()",
+            "lockedTables.sinceIndex().isEmpty()",
+            "true",
             "transaction.RowLockTests#withTemporaryTables"),
     A_SOFT_LOCK_NEVER_GIVES_WAY(
             "transaction/lock/LockTable.java", "!passSoftLock(cycle)", "true", "transaction.RowLockTests#replays"),

@@ -80,6 +80,9 @@ public final class TransactionCommit {
             uncharged = transaction.record().needsOldForm()
                     ? Map.of()
                     : transaction.record().steps().texts();
+            if (transaction.record().locksRows() && transaction.record().canWait()) {
+                leader.records().lockless().leaveOut(key, outcome);
+            }
             if (transaction.state() instanceof Exclusive exclusive) {
                 startWithLock(exclusive.held().lock(), work);
             } else {

@@ -475,6 +475,7 @@ public final class LockTable<T> {
                     && !request.owner.outer.contains(outer)
                     && findPath(request, outer, new HashSet<>(), new ArrayList<>())) {
                 request.owner.outer.add(outer);
+                passes++;
                 request.passesWaiters = true;
                 serve(request.space, id -> id == request.id);
             }

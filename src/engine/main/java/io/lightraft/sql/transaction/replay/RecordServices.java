@@ -18,6 +18,7 @@ public record RecordServices(
         SharedPlans plans,
         TransactionConnections connections,
         TableChanges tables,
+        LocklessWrites lockless,
         StatementStats replays,
         Path database,
         long maxRowBytes,

@@ -90,6 +90,10 @@ public final class TransactionRecord implements AutoCloseable {
     private final RowLocks.Locker locker;
     private final RecordServices services;
     private final RecordedLog log;
+
+    /** See {@link RowLocks#passes}. */
+    private final long passesAtStart;
+
     private final ReplayBudget budget = new ReplayBudget();
 
     /** Those from while it could be replayed, like the reads. */
@@ -136,6 +140,7 @@ public final class TransactionRecord implements AutoCloseable {
         this.locker = locker;
         this.services = services;
         log = new RecordedLog(services.database());
+        passesAtStart = services.locks().passes();
         if (session.rowid() != null) {
             startWith(session.rowid(), session.changes());
         }
@@ -548,7 +553,11 @@ public final class TransactionRecord implements AutoCloseable {
      * transaction has written, with the same answers. A migration is meant to apply to the newest rows.
      */
     Optional<String> overtakenIn() {
-        return hasChangedDefinitions() ? Optional.empty() : lockedTables.firstChanged(services.tables());
+        if (hasChangedDefinitions() || lockedTables.sinceIndex().isEmpty()) {
+            return Optional.empty();
+        }
+        boolean haveLocksHeld = services.locks().passes() == passesAtStart;
+        return lockedTables.firstChanged(haveLocksHeld ? services.lockless().changes() : services.tables());
     }
 
     public void noteLockedRowsIn(String table) {
