@@ -2,7 +2,10 @@ package io.lightraft.jdbc;
 
 import io.lightraft.jdbc.hrana.Column;
 import io.lightraft.jdbc.metadata.ColumnsMetaData.Origin;
-import io.lightraft.jdbc.text.SelectList;
+import io.lightraft.jdbc.syntax.Dialect;
+import io.lightraft.jdbc.syntax.Expression.Reference;
+import io.lightraft.jdbc.syntax.Syntax.Item;
+import io.lightraft.jdbc.syntax.SyntaxTree;
 import io.lightraft.jdbc.value.DeclaredType;
 import java.sql.SQLException;
 import java.util.List;
@@ -56,9 +59,20 @@ final class ColumnOrigins {
             @Override
             public boolean isRowid(int column, String label) throws SQLException {
                 String table = table(column);
-                return !table.isEmpty() && tables.keyOf(table).isRowid(SelectList.columnName(query, label));
+                return !table.isEmpty() && tables.keyOf(table).isRowid(columnName(query, label));
             }
         };
+    }
+
+    /** Returns {@code id} for the label {@code k} in {@code SELECT t.id AS k}, or the label if it is no alias. */
+    private static String columnName(String query, String label) throws SQLException {
+        return SyntaxTree.parse(query, Dialect.SQLITE).stream()
+                .flatMap(tree -> tree.root().all(Item.class).stream())
+                .filter(item -> item.alias().filter(alias -> alias.is(label)).isPresent())
+                .map(item ->
+                        item.value() instanceof Reference column ? column.name().text() : label)
+                .findFirst()
+                .orElse(label);
     }
 
     /** Returns an empty list on failure. */
