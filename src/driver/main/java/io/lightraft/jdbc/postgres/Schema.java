@@ -89,24 +89,6 @@ final class Schema {
         return names("PRAGMA " + pragma).equals(List.of("1"));
     }
 
-    /**
-     * Fails if a deferred foreign key is violated at the moment. SQLite only counts such rows, and loses the count when a
-     * parent table is filled again, or {@code defer_foreign_keys} is turned off.
-     */
-    void requireNoPendingChecks() throws SQLException {
-        String deferring =
-                "SELECT name FROM sqlite_schema WHERE type = 'table' AND (? OR instr(upper(sql), 'DEFERRED'))";
-        for (String table :
-                isOn("foreign_keys") ? names(deferring, isOn("defer_foreign_keys") ? 1L : 0L) : List.<String>of()) {
-            if (!rows("SELECT 1 FROM pragma_foreign_key_check(?) LIMIT 1", table)
-                    .isEmpty()) {
-                throw new SQLException(
-                        "Rows of " + table + " violate a deferred foreign key. Correct them before this statement.",
-                        "55006");
-            }
-        }
-    }
-
     /** Fails if a trigger uses a column that is gone. SQLite checks all triggers when any column is renamed. */
     void checkTriggers() throws SQLException {
         runAll(List.of(
@@ -116,8 +98,8 @@ final class Schema {
     }
 
     /** See {@link RebuildScript#statements}. */
-    void rebuild(String table, CreateTable after, Map<String, String> conversions) throws SQLException {
-        runAll(new RebuildScript(session, table).statements(table(table), after, conversions));
+    List<String> rebuildScript(String table, CreateTable after, Map<String, String> conversions) throws SQLException {
+        return new RebuildScript(session, table).statements(table(table), after, conversions);
     }
 
     /** Returns the error for a statement that PostgreSQL refuses too. */

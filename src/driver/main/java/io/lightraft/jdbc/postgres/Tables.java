@@ -42,11 +42,13 @@ final class Tables {
     final Dependents dependents;
     final SearchPath path;
 
+    private final DeferredChecks deferredChecks;
     private final ZoneId zone;
 
     Tables(Schema schema, Casts casts, ZoneId zone, SearchPath path) {
         this.path = path;
         dependents = new Dependents(schema);
+        deferredChecks = new DeferredChecks(schema, dependents);
         this.schema = schema;
         this.casts = casts;
         this.zone = zone;
@@ -160,15 +162,12 @@ final class Tables {
 
     void rebuild(TableEdit edit) throws SQLException {
         lock(List.of(edit.name));
-        if (!dependents.children(edit.name).isEmpty()) {
-            schema.requireNoPendingChecks();
-        }
         Set<String> used = new LinkedHashSet<>(Sequences.of(schema.table(edit.name)));
         for (String sequence : used) {
             sequences.catchUp(sequence);
         }
         ObjectNames.assign(edit.name, edit.table);
-        schema.rebuild(edit.name, edit.table, edit.conversions);
+        deferredChecks.replace(edit.name, schema.rebuildScript(edit.name, edit.table, edit.conversions));
         used.addAll(Sequences.of(edit.table));
         for (String sequence : used) {
             sequences.connect(sequence);
@@ -217,7 +216,7 @@ final class Tables {
                 rebuild(child, edit -> edit.table.remove(key -> key.references(name)));
             }
         }
-        schema.runAll(RebuildScript.dropKeepingChildren(name));
+        deferredChecks.replace(name, RebuildScript.dropKeepingChildren(name));
     }
 
     /** Deletes all rows of tables, whose children must be among them. */
@@ -235,12 +234,11 @@ final class Tables {
         }
         List<String> deletes = new ArrayList<>();
         sorted.forEach(table -> deletes.add("DELETE FROM " + quote(table)));
-        if (hasCycle && !schema.isOn("defer_foreign_keys")) {
-            schema.requireNoPendingChecks();
-            deletes.add(0, "PRAGMA defer_foreign_keys = ON");
-            deletes.add("PRAGMA defer_foreign_keys = OFF");
+        if (hasCycle) {
+            deferredChecks.defer(deletes);
+        } else {
+            schema.runAll(deletes);
         }
-        schema.runAll(deletes);
     }
 
     DataType typeNamed(String written) throws SQLException {

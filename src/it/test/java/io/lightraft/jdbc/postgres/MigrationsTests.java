@@ -168,16 +168,23 @@ class MigrationsTests {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"TRUNCATE tree", "ALTER TABLE tree ADD UNIQUE (parent)"})
-    void noStatementLosesTheCountOfDeferredViolations(String sql) throws SQLException {
+    @ValueSource(strings = {"TRUNCATE tree", "ALTER TABLE up ADD UNIQUE (n)"})
+    void sqlitesOwnDeferralLastsThroughAStatement(String sql) throws SQLException {
         db.execute("""
-                CREATE TABLE tree(id int PRIMARY KEY, parent int REFERENCES tree DEFERRABLE INITIALLY DEFERRED);
-                CREATE TABLE up(id int PRIMARY KEY);
-                CREATE TABLE down(id int REFERENCES up DEFERRABLE INITIALLY DEFERRED)""");
+                CREATE TABLE tree(id int PRIMARY KEY, parent int REFERENCES tree);
+                CREATE TABLE up(id int PRIMARY KEY, n int); CREATE TABLE down(id int REFERENCES up);
+                INSERT INTO up VALUES(1, 1); INSERT INTO down VALUES(1), (1)""");
         connection.setAutoCommit(false);
-        db.execute("INSERT INTO down VALUES(7)");
+        String repairsOne = "PRAGMA defer_foreign_keys = ON; INSERT INTO down VALUES(7), (8); " + sql
+                + "; INSERT INTO up VALUES(7, 7)";
 
-        assertFails(sql, "55006");
+        db.execute(repairsOne);
+        assertThatThrownBy(connection::commit).hasMessageContaining("FOREIGN KEY");
+        connection.rollback();
+        db.execute(repairsOne + ", (8, 8)");
+        connection.commit();
+
+        assertThat(column("SELECT count(*) FROM down")).containsExactly("4");
     }
 
     @ParameterizedTest
