@@ -44,6 +44,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -69,6 +70,8 @@ final class Expressions {
 
         boolean likeRespectsCase();
     }
+
+    private static final Pattern START_OF_ISO = Pattern.compile("(\\d{4}(-[-\\d T:.]*)?|\\d\\d(:[\\d:.]*)?)?");
 
     final Rewriter out;
     private final SyntaxTree tree;
@@ -288,6 +291,9 @@ final class Expressions {
         boolean isSettled = !isDefinition && sides.stream().allMatch(Expressions::isSimple);
         if (!isSettled || sides.stream().anyMatch(side -> side.isLiteral(Literal.Kind.TEXT))) {
             DataType type = types.oneOf(sides).type();
+            if (type.isTemporal()) {
+                requireIsoTexts(sides, type);
+            }
             if (type.is(Kind.BOOLEAN, Kind.ARRAY) || (isDefinition && !type.isNumber())) {
                 convertConstantsAndDates(sides, type);
             } else if (type.isNumber() && (isDefinition || !context.mayBeIndexed(whole))) {
@@ -300,6 +306,18 @@ final class Expressions {
             makeExact(sides.get(i));
             if (i == 0 || !operator.equals("IN")) {
                 group(sides.get(i), operator, i == 0);
+            }
+        }
+    }
+
+    /** SQLite would compare 'today' or '03/01/2026' with a date letter by letter. That is right only for ISO 8601. */
+    private void requireIsoTexts(List<Expression> sides, DataType type) throws SQLException {
+        for (Expression side : sides) {
+            if (side.bare() instanceof Literal text
+                    && text.kind() == Literal.Kind.TEXT
+                    && !START_OF_ISO.matcher(text.value()).matches()
+                    && !casts.spells(text.value(), type)) {
+                throw refusal(side, "Write dates and times as in ISO 8601, or use now() or current_date.");
             }
         }
     }
