@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,7 +75,16 @@ final class AlterTable {
         tables.lock(List.of(name));
         List<String> columns = schema.columns(name);
         List<Action> actions = new ArrayList<>();
-        for (Cursor action : words.items()) {
+        String dropping = "";
+        for (Cursor item : words.items()) {
+            Cursor rest = item.ahead();
+            rest.word();
+            // H2 lists further columns after DROP COLUMN.
+            Cursor action = rest.isAtEnd() && !dropping.isEmpty() ? new Cursor(dropping + " " + item.rest()) : item;
+            dropping = Stream.of("DROP COLUMN IF EXISTS", "DROP COLUMN")
+                    .filter(action::sees)
+                    .findFirst()
+                    .orElse("");
             actions.add(new Action(passOf(action.ahead(), columns), action));
         }
         if (actions.stream().noneMatch(action -> action.words.sees("RENAME"))) { // PostgreSQL takes that only alone

@@ -596,14 +596,15 @@ final class Expressions {
             case "UUIDV7" -> out.replace(call.nameSpan(), "uuid7");
             case "LOWER", "UPPER" -> out.replace(call.nameSpan(), "unicode_" + function.toLowerCase(Locale.ROOT));
             case "CHAR_LENGTH", "CHARACTER_LENGTH" -> out.replace(call.nameSpan(), "length");
-            case "BTRIM" -> out.replace(call.nameSpan(), "trim");
+            case "BTRIM", "LTRIM", "RTRIM" ->
+                out.replace(call, function.toLowerCase(Locale.ROOT).replace("b", "") + "(" + list(arguments) + ")");
             case "NEXTVAL", "CURRVAL", "SETVAL" -> out.replace(call, context.sequenceCall(call, sequence(call)));
             case "CONCAT", "CONCAT_WS", "RANDOM", "REGEXP_REPLACE" ->
                 out.replace(call, new Namesakes(casts).call(function, values(arguments)));
             case "EXTRACT" -> extract(call);
             case "TIMEZONE" -> inUtc(call, argument(call, 1), argument(call, 0));
             case "ARRAY" -> {
-                String items = values(arguments).stream().map(Value::sql).collect(Collectors.joining(", "));
+                String items = list(arguments);
                 arrays.put(call, items);
                 out.replace(call, "json_array(" + items + ")");
             }
@@ -622,6 +623,11 @@ final class Expressions {
         unify(call.choices());
         if (function.equals("COALESCE") && call.arguments().size() == 1) {
             out.replace(call, value(argument(call, 0)).operand());
+        } else if (function.equals("MOD") && types.of(call).is(Kind.INTEGER) && !context.mayBeIndexed(call)) {
+            List<Value> operands = values(call.arguments()); // SQLite's function gives a float
+            out.replace(
+                    call,
+                    "(" + operands.get(0).operand() + " % " + operands.get(1).operand() + ")");
         } else if (function.equals("FLOOR") || function.equals("CEIL") || function.equals("CEILING")) {
             makeExact(argument(call, 0));
         } else if (function.equals("SUBSTRING")
@@ -659,6 +665,10 @@ final class Expressions {
             values.add(value(argument));
         }
         return values;
+    }
+
+    private String list(List<Expression> arguments) throws SQLException {
+        return values(arguments).stream().map(Value::sql).collect(Collectors.joining(", "));
     }
 
     private void extract(Call call) throws SQLException {

@@ -104,6 +104,9 @@ final class Times {
         String name = field.toLowerCase(Locale.ROOT);
         if (name.equals("epoch") && moment.type().is(Kind.DATE, Kind.TIMESTAMP)) {
             return Optional.of("unixepoch(" + moment.operand() + ", 'subsec')");
+        } else if (name.equals("second") && moment.type().is(Kind.TIME, Kind.TIMESTAMP)) { // strftime has 3 places
+            int start = moment.type().is(Kind.TIME) ? "hh:mm:s".length() : "yyyy-mm-dd hh:mm:s".length();
+            return Optional.of("CAST(substr(" + moment.operand() + ", " + start + ") AS NUMERIC)");
         }
         return Optional.ofNullable(FIELDS.get(name))
                 .filter(format -> moment.type().isTemporal())

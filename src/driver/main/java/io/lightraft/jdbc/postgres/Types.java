@@ -288,6 +288,7 @@ final class Types {
         }
         return switch (call.function()) {
             case "ABS", "SIGN" -> oneOf(arguments);
+            case "MOD" -> arguments.size() == 2 ? ofRemainder(arguments.get(0), arguments.get(1)) : UNKNOWN;
             case "SUM" -> ofSum(oneOf(arguments));
             case "AVG" -> Typed.of(common(oneOf(arguments).type, DataType.NUMERIC));
             case "ROUND", "FLOOR", "CEIL", "CEILING", "TRUNC" -> arguments.isEmpty() ? UNKNOWN : ofRounded(call);
@@ -295,6 +296,11 @@ final class Types {
                 Typed.of(ofClock(call.function())
                         .orElse(dialect == Dialect.SQLITE ? ofTranslated(call) : ofFunction(call)));
         };
+    }
+
+    private Typed ofRemainder(Expression dividend, Expression divisor) throws SQLException {
+        DataType type = common(of(dividend), of(divisor));
+        return type.is(Kind.INTEGER) && dialect == Dialect.POSTGRESQL ? Typed.of(type) : UNKNOWN;
     }
 
     private static Typed ofSum(Typed term) {
@@ -338,6 +344,8 @@ final class Types {
             case "LOWER",
                     "UPPER",
                     "BTRIM",
+                    "LTRIM",
+                    "RTRIM",
                     "TRIM",
                     "SUBSTR",
                     "SUBSTRING",

@@ -188,7 +188,7 @@ public sealed interface Expression extends Syntax {
 
     /**
      * Also what has a syntax of its own: CURRENT_DATE and its kin, {@code ARRAY[…]}, {@code ANY (…)}, H2's NEXT VALUE
-     * FOR as NEXTVAL, and EXTRACT, whose field is its first argument.
+     * FOR as NEXTVAL, TRIM with a side as BTRIM, LTRIM or RTRIM, and EXTRACT, whose field is its first argument.
      *
      * @param function in upper case
      * @param modifiers the expressions in its ORDER BY, FILTER and OVER

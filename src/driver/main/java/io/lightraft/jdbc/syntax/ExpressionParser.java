@@ -246,6 +246,8 @@ final class ExpressionParser {
             Expression moment = expression();
             in.expect(")");
             return special(start, "EXTRACT", List.of(field, moment));
+        } else if (dialect == Dialect.POSTGRESQL && seesTrimmedSide()) {
+            return trim();
         } else if (in.accept("NEXT", "VALUE", "FOR")) {
             Name sequence = in.qualifiedName();
             return sequenceCall(start, "NEXTVAL", sequence.text(), sequence.whole());
@@ -268,6 +270,26 @@ final class ExpressionParser {
             return sequenceCall(start, name.key(), name.qualifier(), name.whole());
         }
         return new Reference(name.whole(), name);
+    }
+
+    private boolean seesTrimmedSide() {
+        return in.sees("TRIM") && in.seesAny(2, "BOTH", "LEADING", "TRAILING") && !in.seesAny(3, ",", ")");
+    }
+
+    /** Reads {@code trim(LEADING '0' FROM code)} as {@code ltrim(code, '0')}. */
+    private Call trim() throws SQLException {
+        int start = in.start();
+        in.expect("TRIM", "(");
+        String function = switch (in.next().word()) {
+            case "LEADING" -> "LTRIM";
+            case "TRAILING" -> "RTRIM";
+            default -> "BTRIM";
+        };
+        List<Expression> arguments = new ArrayList<>(in.sees("FROM") ? List.of() : List.of(expression()));
+        in.expect("FROM");
+        arguments.add(0, expression());
+        in.expect(")");
+        return special(start, function, arguments);
     }
 
     private boolean isClock(String word) {

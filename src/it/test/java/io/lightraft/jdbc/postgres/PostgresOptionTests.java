@@ -151,6 +151,43 @@ class PostgresOptionTests {
                 .hasMessageContaining("nested too deeply");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ALTER TABLE t ADD CHECK (%s > 0)",
+                "ALTER TABLE t ADD m int GENERATED ALWAYS AS (%s) STORED",
+                "CREATE INDEX ON t((%s))",
+                "SELECT max(n)%2$s FROM t"
+            })
+    void castsThatCannotHaveASubqueryNestUpToALimit(String template) {
+        db.execute("CREATE TABLE t(n int); INSERT INTO t VALUES(1)");
+        String four = "::text::int".repeat(4);
+        String forty = four.repeat(10);
+
+        assertThatThrownBy(() -> db.execute(template.formatted("n" + forty, forty)))
+                .cause()
+                .isInstanceOfSatisfying(
+                        SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("54001"));
+        db.execute(template.formatted("n" + four, four));
+    }
+
+    @Test
+    void castsInAViewNestDeeply() {
+        db.execute("CREATE TABLE t(n int); INSERT INTO t VALUES(1)");
+        db.execute("CREATE VIEW v AS SELECT n" + "::text::int".repeat(20) + " AS n FROM t");
+
+        assertThat(column("SELECT n FROM v")).containsExactly("1");
+    }
+
+    @Test
+    void h2DropsAListOfColumns() {
+        db.execute("CREATE TABLE t(a int, b int, c int, d int, e int)");
+
+        db.execute("ALTER TABLE t DROP COLUMN a, \"b\"; ALTER TABLE t DROP COLUMN IF EXISTS c, a, e");
+
+        assertThat(column("SELECT name FROM pragma_table_info('t')")).containsExactly("d");
+    }
+
     @Test
     void aDateParameterIsComputedWithAsADate() {
         LocalDate day = LocalDate.of(2026, 3, 1);
