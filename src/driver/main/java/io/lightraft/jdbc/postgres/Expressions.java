@@ -163,7 +163,7 @@ final class Expressions {
                                 .toList(),
                         "CASE");
             }
-            unify(choice.results());
+            unify(choice, choice.results());
         } else if (node instanceof Cast cast) {
             cast(cast);
         } else if (node instanceof Call call) {
@@ -509,14 +509,20 @@ final class Expressions {
     }
 
     /** Gives the texts among some choices the type of the others, and the dates that of the timestamps. */
-    private void unify(List<Expression> choices) throws SQLException {
+    private void unify(Expression whole, List<Expression> choices) throws SQLException {
         DataType type = choices.size() > 1 ? types.oneOf(choices).type() : DataType.UNKNOWN;
         if (type.isNumber()) {
             unquoteNumbers(choices);
         }
         for (Expression choice : choices) {
             boolean isTruth = type.is(Kind.BOOLEAN) && choice instanceof Literal text && Casts.isTruth(text.value());
-            if (isTruth || type.is(Kind.TIMESTAMP)) {
+            boolean isMoment = type.isTemporal()
+                    && choice.bare() instanceof Literal text
+                    && text.kind() == Literal.Kind.TEXT
+                    && casts.spells(text.value(), type);
+            if (isMoment && !context.mayBeIndexed(whole)) {
+                out.replace(choice, casts.convert(value(choice.bare()), type));
+            } else if (isTruth || type.is(Kind.TIMESTAMP)) {
                 out.replace(choice, casts.assign(value(choice), type));
             }
         }
@@ -620,7 +626,7 @@ final class Expressions {
         if (function.equals("NULLIF") && call.arguments().size() == 2) {
             compare(call, call.arguments(), function);
         }
-        unify(call.choices());
+        unify(call, call.choices());
         if (function.equals("COALESCE") && call.arguments().size() == 1) {
             out.replace(call, value(argument(call, 0)).operand());
         } else if (function.equals("MOD") && types.of(call).is(Kind.INTEGER) && !context.mayBeIndexed(call)) {
