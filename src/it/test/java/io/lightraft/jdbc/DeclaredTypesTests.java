@@ -461,6 +461,18 @@ class DeclaredTypesTests extends StatementFixture {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"coalesce(v, ?) = 1", "CASE coalesce(v, ?) WHEN TRUE THEN 1 END", "iif(v, v, ?) IN (1, 2)"})
+    void aTextThatStandsInForABooleanEqualsItsNumber(String condition) throws SQLException {
+        create("BOOLEAN");
+
+        for (String sql : withParameterAndLiteral(List.of("UPDATE t SET id = id + 1 WHERE " + condition), "true")) {
+            run(sql, "true");
+        }
+
+        assertThat(query("SELECT id || '' FROM t")).isEqualTo("3");
+    }
+
+    @ParameterizedTest
     @CsvSource({"DATE, 0", "BOOLEAN, N", "TIMESTAMP, 1900-01-01"})
     void nullifSeesTheTextThatItDrops(String type, String text) throws SQLException {
         create(type);

@@ -58,6 +58,12 @@ final class TypedComparisons {
     void rewrite(Comparison comparison, boolean namesIndex) throws SQLException {
         // No type changes these. They need no schema, so a lookup by a number costs a node nothing.
         if (comparison.others().stream().allMatch(this::hasOneForm)) {
+            if (hasText(comparison.left())) { // it may stand in for a boolean, as in coalesce(paid, 'true') = 1
+                Side side = new Side(comparison.left(), sources.of(comparison.left()));
+                Optional<TableColumn> truth =
+                        side.column().filter(column -> column.type().isBoolean());
+                edits.convert(side.value(), convertConstants(side, truth));
+            }
             return;
         }
         List<Side> left = sources.sides(comparison.left());
@@ -86,6 +92,14 @@ final class TypedComparisons {
 
     private boolean hasOneForm(Expression value) {
         return ValueSources.isConstant(value) ? sources.kindOf(value) == ParameterKind.OTHER : value instanceof Literal;
+    }
+
+    /** Leaves out inner comparisons, which convert their own. */
+    private boolean hasText(Expression value) {
+        return value.insideOut(node -> Comparison.of(node).isEmpty()).stream()
+                .anyMatch(node -> node instanceof Expression constant
+                        && ValueSources.isConstant(constant)
+                        && sources.kindOf(constant).isText());
     }
 
     private static boolean isQuery(Expression value) {
