@@ -80,10 +80,12 @@ final class EtcdComparison {
                 MeasuredCluster etcd = new EtcdCluster()) {
             ours.start();
             etcd.start();
-            for (Row row : rows) {
-                row.perSecond(ours, options.shareOfWarmUp(rows.size()));
-                row.perSecond(etcd, options.shareOfWarmUp(2 * rows.size())); // only jetcd has to be compiled
-            }
+            Settling.settle(() -> {
+                for (Row row : rows) {
+                    row.perSecond(ours, options.shareOfWarmUp(rows.size()));
+                    row.perSecond(etcd, options.shareOfWarmUp(2 * rows.size())); // only jetcd has to be compiled
+                }
+            });
             for (int round = 0; round < options.rounds(); round++) {
                 for (Row row : rows) {
                     Table.Pair rates = requests.row(row.title);

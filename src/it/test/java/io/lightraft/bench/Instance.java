@@ -71,7 +71,7 @@ final class Instance {
                 START_TIMEOUT,
                 /* memory= */ null,
                 /* upgradeAfter= */ Duration.ofDays(7),
-                Map.of("isolation", "read-committed", "types", "declared"),
+                Map.of("compatibility", "postgresql"),
                 /* backup= */ null,
                 /* limits= */ null);
         EmbeddedNode node = new EmbeddedNode(properties, failure -> System.exit(1));

@@ -57,6 +57,11 @@ final class LightraftCluster extends MeasuredCluster {
                 .collect(Collectors.joining(",", "jdbc:lightraft://", "/"));
     }
 
+    /** The URL that the manual recommends to applications. */
+    String recommendedUrl() {
+        return url() + "?compatibility=postgresql";
+    }
+
     @Override
     List<String> command(int node) {
         return List.of(script, "--node.index=" + node);

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * What the benchmark measures, and for how long.
  *
  * @param time the length of one measurement
- * @param warmUp how long a cluster is loaded before the first round, shared among the rows
+ * @param warmUp the length of one round of {@link Settling}, shared among the rows
  * @param rows the constants of {@link EtcdComparison.Row}, {@link AppWorkload} and {@link WebRequest} to measure
  * @param script the start script of the build to measure
  */
@@ -20,7 +20,7 @@ record Options(int rounds, Duration time, Duration warmUp, List<Enum<?>> rows, P
     static final Options DEFAULT = new Options(
             3,
             Duration.ofSeconds(2),
-            Duration.ofSeconds(60),
+            Duration.ofSeconds(20),
             Stream.<Enum<?>[]>of(EtcdComparison.Row.values(), AppWorkload.values(), WebRequest.values())
                     .<Enum<?>>flatMap(Stream::of)
                     .toList(),

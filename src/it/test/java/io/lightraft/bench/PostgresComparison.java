@@ -23,14 +23,14 @@ final class PostgresComparison {
             postgres.start(PostgresCluster.PORT);
             lightraft.start();
             try (Application theirs = new Application("PostgreSQL " + postgres.version(), PostgresCluster.URL);
-                    Application ours = new Application("Lightraft", lightraft.url() + "?isolation=read-committed");
+                    Application ours = new Application("Lightraft", lightraft.recommendedUrl());
                     Application concurrent =
                             new Application("`begin=concurrent`", lightraft.url() + "?begin=concurrent");
                     Application byDefault = new Application("default mode", lightraft.url())) {
                 List<Application> otherModes = List.of(concurrent, byDefault);
                 ours.createTables();
                 theirs.createTables();
-                warmUp(ours, theirs, otherModes);
+                Settling.settle(() -> warmUp(ours, theirs, otherModes));
                 List<Table> tables = compare(ours, theirs, otherModes);
                 ours.checkSums();
                 theirs.checkSums();
@@ -46,7 +46,7 @@ final class PostgresComparison {
                     workload, options.shareOfWarmUp(4 * workloads.size())); // only its driver has to be compiled
             if (IN_ALL_MODES.contains(workload)) {
                 for (Application mode : otherModes) {
-                    mode.perSecond(workload, options.round());
+                    mode.perSecond(workload, options.shareOfWarmUp(workloads.size()));
                 }
             }
         }

@@ -34,20 +34,37 @@ final class RemoteComparison {
             postgres.start(network.distant(PostgresCluster.PORT));
             lightraft.start();
             try (Application theirs = new Application("PostgreSQL " + postgres.version(), PostgresCluster.URL);
-                    Application ours = new Application("Lightraft", lightraft.url() + "?isolation=read-committed")) {
+                    Application ours = new Application("Lightraft", lightraft.recommendedUrl())) {
                 ours.createTables();
                 theirs.createTables();
+                Sample cold = new Sample("Lightraft, just started");
                 for (AppWorkload workload : workloads) {
-                    ours.perSecond(workload, POOL, options.shareOfWarmUp(2 * workloads.size()));
-                    theirs.perSecond(workload, POOL, options.shareOfWarmUp(8 * workloads.size()));
+                    cold.measure(() -> ours.perSecond(workload, POOL, options.round()));
+                }
+                warmUp(ours, theirs);
+                Sample settled = new Sample("Lightraft, settled");
+                for (AppWorkload workload : workloads) {
+                    settled.measure(() -> ours.perSecond(workload, POOL, options.round()));
                 }
                 Table table = compare(ours, theirs);
+                table.addNote("Right after their start, the servers reach %s of their later rates with ten threads."
+                        .formatted(cold.relativeTo(settled).medianAndRange("%.2f")));
                 table.addNote(network.describeRoundTrip());
                 ours.checkSums();
                 theirs.checkSums();
                 return List.of(table);
             }
         }
+    }
+
+    private void warmUp(Application ours, Application theirs) throws Exception {
+        Settling.settle(() -> {
+            for (AppWorkload workload : workloads) {
+                ours.perSecond(workload, POOL, options.shareOfWarmUp(workloads.size()));
+                ours.perSecond(workload, ONE, options.shareOfWarmUp(4 * workloads.size()));
+                theirs.perSecond(workload, POOL, options.shareOfWarmUp(8 * workloads.size()));
+            }
+        });
     }
 
     private Table compare(Application ours, Application theirs) {

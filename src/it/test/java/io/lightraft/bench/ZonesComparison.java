@@ -29,16 +29,19 @@ final class ZonesComparison {
             postgres.start(network.distant(PostgresCluster.PORT));
             theirs.startWithPostgres(network);
             ours.startWithNodes(network);
-            for (WebRequest request : requests) {
-                ours.measure(request, options.warmUp().dividedBy(requests.size()), 0);
-                theirs.measure(request, options.warmUp().dividedBy(4L * requests.size()), 0);
-            }
-            for (WebRequest request : requests) { // the JVMs finish compiling only once the load leaves them time
-                ours.measure(request, options.time(), REQUESTS_PER_SECOND);
-            }
+            Settling.settle(() -> warmUp(ours, theirs));
             List<Table> tables = compare(ours, theirs, "PostgreSQL " + postgres.version());
             tables.get(0).addNote(network.describeRoundTrip());
             return tables;
+        }
+    }
+
+    private void warmUp(Instances ours, Instances theirs) throws IOException {
+        Duration share = options.warmUp().dividedBy(requests.size());
+        for (WebRequest request : requests) {
+            ours.measure(request, share, 0);
+            ours.measure(request, share.dividedBy(4), REQUESTS_PER_SECOND); // idle threads take other branches
+            theirs.measure(request, share.dividedBy(4), 0);
         }
     }
 
