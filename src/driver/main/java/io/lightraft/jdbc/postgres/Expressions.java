@@ -71,7 +71,8 @@ final class Expressions {
         boolean likeRespectsCase();
     }
 
-    private static final Pattern START_OF_ISO = Pattern.compile("(\\d{4}(-[-\\d T:.]*)?|\\d\\d(:[\\d:.]*)?)?");
+    /** The texts that sort among dates and times as PostgreSQL sorts their values. */
+    private static final Pattern SORTS_AS_DATE = Pattern.compile("(\\d{4}(-[-\\d T:.]*)?|\\d\\d(:[\\d:.]*)?|-?infinity)?");
 
     final Rewriter out;
     private final SyntaxTree tree;
@@ -315,7 +316,7 @@ final class Expressions {
         for (Expression side : sides) {
             if (side.bare() instanceof Literal text
                     && text.kind() == Literal.Kind.TEXT
-                    && !START_OF_ISO.matcher(text.value()).matches()
+                    && !SORTS_AS_DATE.matcher(text.value()).matches()
                     && !casts.spells(text.value(), type)) {
                 throw refusal(side, "Write dates and times as in ISO 8601, or use now() or current_date.");
             }
