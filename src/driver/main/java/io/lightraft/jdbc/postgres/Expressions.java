@@ -72,7 +72,8 @@ final class Expressions {
     }
 
     /** The texts that sort among dates and times as PostgreSQL sorts their values. */
-    private static final Pattern SORTS_AS_DATE = Pattern.compile("(\\d{4}(-[-\\d T:.]*)?|\\d\\d(:[\\d:.]*)?|-?infinity)?");
+    private static final Pattern SORTS_AS_DATE =
+            Pattern.compile("(\\d{4}(-[-\\d T:.]*)?|\\d\\d(:[\\d:.]*)?|-?infinity)?");
 
     final Rewriter out;
     private final SyntaxTree tree;
