@@ -172,16 +172,21 @@ public final class ReadOnCopies {
             for (RowChange change : RowChange.allIn(changes)) {
                 if (change instanceof RowChange.Table named) {
                     isInTable = AsciiCase.lower(named.name()).equals(table.name());
-                } else if (isInTable && change instanceof RowChange.Insert insert) {
-                    keys.add(withStrings(insert.values().subList(0, table.keyWidth())));
-                } else if (isInTable && change instanceof RowChange.OfOldRow old) {
-                    keys.add(withStrings(old.key()));
                 } else if (isInTable && !(change instanceof RowChange.Sequence)) {
-                    throw new IllegalStateException("unknown change " + change);
+                    keys.add(withStrings(keyOf(change, table.keyWidth())));
                 }
             }
         }
         return keys;
+    }
+
+    private static List<@Nullable Object> keyOf(RowChange change, int width) {
+        if (change instanceof RowChange.Insert insert) {
+            return insert.values().subList(0, width);
+        } else if (change instanceof RowChange.OfOldRow old) {
+            return old.key();
+        }
+        throw new IllegalStateException("not a change of a row: " + change);
     }
 
     private static List<@Nullable Object> withStrings(List<@Nullable Object> values) {
