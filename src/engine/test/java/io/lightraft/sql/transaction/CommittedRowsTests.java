@@ -197,11 +197,14 @@ class CommittedRowsTests {
         Client other = leader.client(BEGIN, "UPDATE item SET n = 0 WHERE id = 1");
         Client purge = leader.client(BEGIN, "DELETE FROM pair WHERE b = 'z' AND n > 0");
         CompletableFuture<String> waiting = leader.start(() -> purge.ask("DELETE FROM item WHERE id = 1"));
-        other.run("UPDATE pair SET n = 0 WHERE a = 7 AND b = 'z'", "COMMIT");
+        CompletableFuture<String> update =
+                leader.start(() -> other.ask("UPDATE pair SET n = 0 WHERE a = 7 AND b = 'z'"));
 
-        assertThat(waiting.join()).startsWith(Answer.CONFLICT);
-        assertThat(other.rows("SELECT count(*), sum(n = 0) FROM pair WHERE b = 'z'"))
-                .isEqualTo(ROWS + ":1");
+        assertThat(waiting.join()).startsWith("changed 1");
+        assertThat(update).isNotDone();
+        purge.run("COMMIT");
+        assertThat(update.join()).startsWith("changed 0");
+        assertThat(other.ask("COMMIT")).startsWith(Answer.CONFLICT);
     }
 
     @Tag("thorough")

@@ -147,8 +147,8 @@ public final class LockTable<T> {
         /** The holding of each lock, in the order in which they were granted. */
         final List<Holding> granted = new ArrayList<>();
 
-        /** The transactions that it may be nested in. It passes them in all its requests; see {@link Request#passed}. */
-        final List<Owner> outer = new ArrayList<>(0);
+        /** Those that it may be nested in, and that wait for them. It passes them in all its requests; see {@link Request#passed}. */
+        final Set<Owner> outer = new HashSet<>(0);
 
         @Nullable
         Request waiting;
@@ -470,19 +470,21 @@ public final class LockTable<T> {
             return;
         }
         for (Request request : List.copyOf(waiting)) {
+            List<Request> path = new ArrayList<>();
             if (isNested.test(request.owner.transaction)
                     && request.owner.waiting == request
-                    && !request.owner.outer.contains(outer)
-                    && findPath(request, outer, new HashSet<>(), new ArrayList<>())) {
+                    && findPath(request, outer, new HashSet<>(), path)) {
                 request.owner.outer.add(outer);
-                passes++;
+                if (path.size() > 1 && request.owner.outer.add(path.get(1).owner)) {
+                    passes++; // that one waits for the outer one
+                }
                 request.passesWaiters = true;
                 serve(request.space, id -> id == request.id);
             }
         }
     }
 
-    /** Returns how often a soft lock was passed in order to avoid a deadlock. */
+    /** Returns how often a soft lock was passed in order to avoid a deadlock, other than between a nested and its outer transaction. */
     public long passes() {
         return passes;
     }
