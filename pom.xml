@@ -192,33 +192,6 @@
             <arg>-Xlint:all,-classfile,-serial</arg>
           </compilerArgs>
         </configuration>
-        <executions>
-          <!-- Error Prone for the tests. src/lint checks the main code. -->
-          <execution>
-            <id>lint-test</id>
-            <phase>test-compile</phase>
-            <goals><goal>testCompile</goal></goals>
-            <configuration>
-              <skip>${lint.skip}</skip>
-              <compileSourceRoots><root>${basedir}/test/java</root></compileSourceRoots>
-              <outputDirectory>${project.build.directory}/lint-test</outputDirectory>
-              <compilerArgs combine.children="append">
-                <arg>-Werror</arg>
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <arg>${error-prone} -Xep:AddressSelection:OFF -Xep:CanonicalDuration:OFF -Xep:EnumOrdinal:OFF
-                  -Xep:MissingSummary:OFF -Xep:StringConcatToTextBlock:OFF</arg>
-              </compilerArgs>
-              <annotationProcessorPaths>
-                <path>
-                  <groupId>com.google.errorprone</groupId>
-                  <artifactId>error_prone_core</artifactId>
-                  <version>${error-prone.version}</version>
-                </path>
-              </annotationProcessorPaths>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <!-- One formatter, so nobody argues about formatting: ./mvnw spotless:apply. .ci/run checks it. -->
       <plugin>
@@ -358,6 +331,37 @@
       <properties>
         <lint.skip>false</lint.skip>
       </properties>
+      <build>
+        <!-- Lint runs beside the tests, and the compiler deletes classes before it writes them again. -->
+        <directory>${root}/target/lint/${project.artifactId}</directory>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <!-- Error Prone for the tests. src/lint checks the main code. -->
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>-Werror</arg>
+                    <arg>-XDcompilePolicy=simple</arg>
+                    <arg>--should-stop=ifError=FLOW</arg>
+                    <arg>${error-prone} -Xep:AddressSelection:OFF -Xep:CanonicalDuration:OFF -Xep:EnumOrdinal:OFF
+                      -Xep:MissingSummary:OFF -Xep:StringConcatToTextBlock:OFF</arg>
+                  </compilerArgs>
+                  <annotationProcessorPaths>
+                    <path>
+                      <groupId>com.google.errorprone</groupId>
+                      <artifactId>error_prone_core</artifactId>
+                      <version>${error-prone.version}</version>
+                    </path>
+                  </annotationProcessorPaths>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- For a module whose published jar also contains unpublished modules: src/adapters and src/core. -->
     <profile>
