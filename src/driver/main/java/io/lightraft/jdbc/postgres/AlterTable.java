@@ -4,7 +4,13 @@ import static io.lightraft.jdbc.text.SqlNames.quote;
 
 import io.lightraft.jdbc.postgres.DataType.Kind;
 import io.lightraft.jdbc.postgres.Dependents.Dependent;
+import io.lightraft.jdbc.syntax.Dialect;
+import io.lightraft.jdbc.syntax.Expression;
+import io.lightraft.jdbc.syntax.Expression.Cast;
+import io.lightraft.jdbc.syntax.Expression.Reference;
+import io.lightraft.jdbc.syntax.Syntax;
 import io.lightraft.jdbc.syntax.Syntax.Create;
+import io.lightraft.jdbc.syntax.SyntaxTree;
 import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.text.CreateTable.Column;
 import io.lightraft.jdbc.text.CreateTable.Constraint;
@@ -340,14 +346,9 @@ final class AlterTable {
         TableEdit edit = edit();
         Column column = edit.column(columnName);
         if (action.accept("SET NOT NULL")) {
-            TableEdit.requireValue(column);
-            change().inPlace("ALTER COLUMN " + quote(columnName) + " SET NOT NULL");
+            setNotNull(column);
         } else if (action.accept("DROP NOT NULL", "SET NULL")) {
-            if (edit.table.primaryKey().contains(column)) {
-                throw Schema.invalid("The column " + columnName + " is in the primary key, which can't be NULL.");
-            }
-            column.remove("NOT");
-            change().inPlace("ALTER COLUMN " + quote(columnName) + " DROP NOT NULL");
+            dropNotNull(column);
         } else if (action.accept("SET DEFAULT")) {
             setDefault(column, action.rest());
         } else if (action.accept("DROP DEFAULT")) {
@@ -385,36 +386,75 @@ final class AlterTable {
         }
     }
 
+    private void setNotNull(Column column) throws SQLException {
+        TableEdit.requireValue(column);
+        change().inPlace("ALTER COLUMN " + quote(column.name()) + " SET NOT NULL");
+    }
+
+    private void dropNotNull(Column column) throws SQLException {
+        if (edit().table.primaryKey().contains(column)) {
+            throw Schema.invalid("The column " + column.name() + " is in the primary key, which can't be NULL.");
+        }
+        column.remove("NOT");
+        change().inPlace("ALTER COLUMN " + quote(column.name()) + " DROP NOT NULL");
+    }
+
     private void setDefault(Column column, String value) throws SQLException {
-        boolean wasGenerated =
-                edit().table.isRowid(column) || Sequences.of(column).isPresent();
+        Column old = Column.of(column.sql());
         edit().stopGenerating(column);
         edit().setDefault(column, DataType.of(column.type()), value);
-        if (wasGenerated || Sequences.of(column).isPresent()) {
+        if (Sequences.of(column).isPresent()) {
             completeKey(column);
-            change().byCopy();
-        } else {
-            change().inPlaceIfPossible(column, "SET DEFAULT " + column.defaultValue());
         }
+        change().defaultChanged(old, column);
     }
 
     private void changeType(String columnName, Cursor action) throws SQLException {
         if (edit().conversions.containsKey(columnName)) { // an earlier action has given it its values
             finish();
         }
+        Column column = edit().column(columnName);
+        DataType type = tables.typeNamed(action.until("COLLATE", "USING", "NOT NULL", "NULL", "DEFAULT"));
+        String collation = action.sees("COLLATE") ? action.until("USING") : "";
+        String value = action.accept("USING") ? action.rest() : quote(columnName);
+        boolean isCollated = column.has("COLLATE") || !collation.isEmpty();
+        if (type.widens(DataType.of(column.type())) && !isCollated && onlyCasts(value, columnName, type)) {
+            change().widen(column, type);
+        } else {
+            convert(column, type, collation, value);
+        }
+        if (action.accept("DEFAULT")) { // H2 repeats the column's definition
+            setDefault(column, action.until("NOT NULL"));
+        }
+        if (action.accept("NOT NULL")) {
+            setNotNull(column);
+        } else if (action.accept("NULL")) {
+            dropNotNull(column);
+        }
+    }
+
+    /** Whether a USING is the column, or its cast to the new type, which Liquibase always writes. */
+    private static boolean onlyCasts(String using, String column, DataType type) throws SQLException {
+        List<Syntax> parts = SyntaxTree.parseDefinition(using, Dialect.POSTGRESQL)
+                .map(tree -> tree.root().children())
+                .orElse(List.of());
+        if (parts.size() != 1 || !(parts.get(0) instanceof Expression value)) {
+            return false;
+        }
+        Expression operand =
+                value.bare() instanceof Cast cast && isSame(DataType.of(cast.type()), type) ? cast.value() : value;
+        return operand.bare() instanceof Reference reference && reference.name().is(column);
+    }
+
+    private static boolean isSame(DataType one, DataType other) {
+        return one.kind() == other.kind() && one.declared().equals(other.declared());
+    }
+
+    private void convert(Column column, DataType type, String collation, String using) throws SQLException {
         TableEdit edit = edit();
         CreateTable before = change().before;
-        Column column = edit.column(columnName);
         DataType oldType = DataType.of(column.type());
-        DataType type = tables.typeNamed(action.until("COLLATE", "USING", "NOT NULL", "NULL", "DEFAULT"));
-        if (action.isAtEnd() && type.widens(oldType) && !column.has("COLLATE")) {
-            change().widen(column, type);
-            return;
-        }
-        String collation = tables.expression(action.sees("COLLATE") ? action.until("USING") : "", before)
-                .sql();
-        Value old = tables.expression(action.accept("USING") ? action.rest() : quote(columnName), before);
-        edit.conversions.put(columnName, tables.casts.convert(old, type));
+        edit.conversions.put(column.name(), tables.casts.convert(tables.expression(using, before), type));
         boolean staysRowid = edit.table.isRowid(column) && type.is(Kind.INTEGER); // which has 64 bits
         if (!staysRowid) {
             edit.stopGenerating(column);
@@ -425,18 +465,11 @@ final class AlterTable {
             }
             completeKey(column);
         }
-        if (!collation.isBlank()) {
-            column.add(collation);
+        String collate = tables.expression(collation, before).sql();
+        if (!collate.isBlank()) {
+            column.add(collate);
         }
-        if (action.accept("DEFAULT")) { // H2 repeats the column's definition
-            edit.setDefault(column, type, action.until("NOT NULL"));
-        }
-        if (action.accept("NOT NULL")) {
-            TableEdit.requireValue(column);
-        } else if (action.accept("NULL")) {
-            column.remove("NOT");
-        }
-        change().converted(columnName, oldType, type);
+        change().converted(column.name(), oldType, type);
     }
 
     private void rename(Cursor action) throws SQLException {

@@ -35,6 +35,7 @@ final class PendingChange {
     private final String name;
     private final List<Step> steps = new ArrayList<>();
     private final List<String> releasedSequences = new ArrayList<>();
+    private final List<String> sequencesOfDefaults = new ArrayList<>();
     private final List<String> convertedColumns = new ArrayList<>();
 
     /** The statements that create the indexes which were translated again. */
@@ -57,7 +58,7 @@ final class PendingChange {
     }
 
     /** Notes a column's new default or type, which a node can set unless rows depend on the old one. */
-    void inPlaceIfPossible(Column column, String action) {
+    private void inPlaceIfPossible(Column column, String action) {
         steps.add(new Step("ALTER COLUMN " + quote(column.name()) + " " + action, true));
     }
 
@@ -78,6 +79,28 @@ final class PendingChange {
         return before.allConstraints().stream()
                 .filter(stored -> SqlNames.same(stored.name(), constraint.name()))
                 .count();
+    }
+
+    /** Notes a column's new default. One from a sequence takes the limit of the type away, and may make a key the rowid. */
+    void defaultChanged(Column old, Column column) {
+        Sequences.of(old).ifPresent(sequencesOfDefaults::add);
+        Sequences.of(column).ifPresent(sequencesOfDefaults::add);
+        if (limitsOf(column).isEmpty()) {
+            dropLimits(old);
+        }
+        if (!old.type().equals(column.type()) || isAutoincrement(old) != isAutoincrement(column)) {
+            byCopy();
+        } else if (!defaultOf(old).equals(defaultOf(column))) {
+            inPlaceIfPossible(column, "SET DEFAULT " + defaultOf(column));
+        }
+    }
+
+    private static boolean isAutoincrement(Column column) {
+        return column.constraints().stream().anyMatch(Constraint::isAutoincrement);
+    }
+
+    private static String defaultOf(Column column) {
+        return column.has("DEFAULT") ? column.defaultValue() : "NULL";
     }
 
     /** Gives a column a type that stores values as its old one does, and so needs only another CHECK. */
@@ -184,12 +207,18 @@ final class PendingChange {
             return;
         }
         UpdateTimes.dropTrigger(schema, name);
+        for (String sequence : sequencesOfDefaults) {
+            tables.sequences.catchUp(sequence);
+        }
         copies = copies || !tryInPlace();
         if (copies) {
             tables.rebuild(edit);
         }
         schema.runAll(indexes);
         UpdateTimes.createTrigger(tables, name);
+        for (String sequence : sequencesOfDefaults) {
+            tables.sequences.connect(sequence);
+        }
         for (String sequence : releasedSequences) {
             tables.sequences.release(sequence);
         }

@@ -123,13 +123,22 @@ class MigrationsTests {
                 "TABLE t ALTER s TYPE text",
                 "TABLE t ALTER s SET DEFAULT 'b', ALTER e DROP DEFAULT",
                 "TABLE t ALTER s TYPE varchar(9), ALTER s SET DEFAULT upper('b')",
+                "TABLE t ALTER s TYPE varchar(9) USING (s::varchar(9))",
+                "TABLE t ALTER s varchar(9) DEFAULT 'b' NOT NULL",
+                "TABLE t ALTER n SET DEFAULT nextval('numbers')",
+                "TABLE t ALTER id SET DEFAULT nextval('numbers')",
+                "TABLE t ALTER counted DROP DEFAULT",
+                "TABLE t ALTER counted DROP IDENTITY",
+                "TABLE t ALTER added DROP DEFAULT",
                 "TYPE mood ADD VALUE 'sad'"
             })
     void anAlterThatChangesNoRowKeepsTheTable(String change) {
         db.execute("""
                 CREATE TYPE mood AS ENUM ('fine');
-                CREATE TABLE t(n int CHECK (n > 0), s varchar(3), e mood);
-                INSERT INTO t VALUES(1, 'a', 'fine');
+                CREATE SEQUENCE numbers;
+                CREATE TABLE t(n int CHECK (n > 0), s varchar(3), e mood, id serial PRIMARY KEY, counted serial);
+                INSERT INTO t(n, s, e) VALUES(1, 'a', 'fine');
+                ALTER TABLE t ADD added int;
                 CREATE TABLE later(n int)""");
 
         db.execute("ALTER " + change);
