@@ -2,6 +2,7 @@ package io.lightraft.jdbc;
 
 import io.lightraft.jdbc.GeneratedKeys.Executed;
 import io.lightraft.jdbc.hrana.Call;
+import io.lightraft.jdbc.postgres.SqliteAlterTable;
 import io.lightraft.jdbc.text.IdentityColumns;
 import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.text.SqlKind;
@@ -47,22 +48,33 @@ final class Execution implements Runner {
         Rewritten rewritten = withKeys(translated);
         connection.sequences.lockFor(statement.sql(), session, call);
         try {
-            Outcome outcome = session.execute(translated.withSql(rewritten.sql), rows, call);
+            Outcome outcome = SqliteAlterTable.isAskedFor(translated.parsed())
+                    ? alterTable(translated)
+                    : session.execute(translated.withSql(rewritten.sql), rows, call);
             return new Executed(translated.parsed(), rewritten.returnsKeys, outcome);
         } catch (SQLException e) {
             if (mayRewriteAfter(e)) {
                 return runOne(statement, rows);
             }
-            if (!AddedColumns.needsRebuild(translated.parsed(), e)) {
+            if (!addsComputedDefault(translated.parsed(), e)) {
                 throw e;
             }
-            return new Executed(
-                    translated.parsed(),
-                    rewritten.returnsKeys,
-                    AddedColumns.rebuild(translated.parsed(), connection, call));
+            return new Executed(translated.parsed(), rewritten.returnsKeys, alterTable(translated));
         } finally {
             noteSchemaChange(translated);
         }
+    }
+
+    /** SQLite adds such a column only to an empty table, and has no error code for that. */
+    private static boolean addsComputedDefault(ParsedSql sql, SQLException failure) {
+        return sql.firstWord().equals("ALTER")
+                && String.valueOf(failure.getMessage()).contains("Cannot add a column with non-constant default");
+    }
+
+    private Outcome alterTable(BoundStatement statement) throws SQLException {
+        SqliteSession steps = new SqliteSession(connection, this, call);
+        steps.changeSchema(() -> SqliteAlterTable.run(statement.sql(), steps, connection.dateTimes()));
+        return new Outcome(null, 0, null);
     }
 
     /** Whether a statement failed because the schema has changed. If so, the next rewriting looks it up again. */

@@ -3,7 +3,6 @@ package io.lightraft.jdbc;
 import io.lightraft.jdbc.GeneratedKeys.Executed;
 import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.hrana.Deadline;
-import io.lightraft.jdbc.keys.TableKeys;
 import io.lightraft.jdbc.postgres.Compatibility;
 import io.lightraft.jdbc.postgres.SessionVariables;
 import io.lightraft.jdbc.text.ParsedSql;
@@ -11,16 +10,13 @@ import io.lightraft.jdbc.text.SqlKind;
 import java.sql.BatchUpdateException;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An execution with {@code compatibility=postgresql}. It hands statements in SQLite's SQL to an ordinary one, and runs
  * those that take several requests by itself, each all or nothing.
  */
-final class PostgresExecution implements Runner, Compatibility.Session {
+final class PostgresExecution implements Runner {
 
     /** Runs statements together. */
     private interface Together {
@@ -29,13 +25,11 @@ final class PostgresExecution implements Runner, Compatibility.Session {
 
     private static final Outcome NOTHING = new Outcome(null, 0, null);
 
-    /** How long a write outside the transaction may wait. The transaction itself may hold its row. */
-    private static final long OUTSIDE_MILLIS = 5_000;
-
     private final LightraftConnection connection;
     private final Compatibility compatibility;
     private final DriverSession session;
     private final Runner sqlite;
+    private final SqliteSession steps;
     private final Call call;
 
     PostgresExecution(LightraftConnection connection, Compatibility compatibility, Runner sqlite, Call call) {
@@ -44,6 +38,7 @@ final class PostgresExecution implements Runner, Compatibility.Session {
         this.compatibility = compatibility;
         this.call = call;
         session = connection.session();
+        steps = new SqliteSession(connection, sqlite, call);
     }
 
     @Override
@@ -69,7 +64,7 @@ final class PostgresExecution implements Runner, Compatibility.Session {
     }
 
     private Executed set(ParsedSql sql) throws SQLException {
-        compatibility.set(sql, this);
+        compatibility.set(sql, steps);
         return sql.isDataStatement()
                 ? sqlite.runOne(new BoundStatement("SELECT '' AS set_config"), Rows.ALL)
                 : new Executed(sql, false, NOTHING);
@@ -77,7 +72,7 @@ final class PostgresExecution implements Runner, Compatibility.Session {
 
     private Executed noted(Executed executed) {
         if (executed.outcome().changedRows() > 0) {
-            compatibility.changedRows(executed.sql(), executed.outcome().insertedRowid(), this);
+            compatibility.changedRows(executed.sql(), executed.outcome().insertedRowid(), steps);
         }
         return executed;
     }
@@ -86,7 +81,7 @@ final class PostgresExecution implements Runner, Compatibility.Session {
     private BoundStatement rewritten(BoundStatement statement) throws SQLException {
         return statement.values().isEmpty()
                 ? statement.withSql(compatibility
-                        .rewrite(statement.parsed(), number -> null, this)
+                        .rewrite(statement.parsed(), number -> null, steps)
                         .text())
                 : statement;
     }
@@ -150,7 +145,7 @@ final class PostgresExecution implements Runner, Compatibility.Session {
     private Executed drawAndSend(BoundStatement statement) throws SQLException {
         List<Executed> executed = new ArrayList<>();
         AllOrNothing.run(session, call, () -> {
-            String sql = compatibility.drawValues(statement.parsed(), statement.values(), this);
+            String sql = compatibility.drawValues(statement.parsed(), statement.values(), steps);
             executed.add(sqlite.runOne(new BoundStatement(sql, statement.values()), Rows.ALL));
         });
         return executed.get(0);
@@ -159,58 +154,17 @@ final class PostgresExecution implements Runner, Compatibility.Session {
     private Executed interpret(ParsedSql sql) throws SQLException {
         connection.claimTables(sql);
         try {
-            if (isAutoCommitting() && Compatibility.buildsIndex(sql, call.lockTimeoutMillis() > 0)) {
-                compatibility.interpret(sql, this);
+            AllOrNothing.Work work = () -> compatibility.interpret(sql, steps);
+            if (steps.isAutoCommitting() && Compatibility.buildsIndex(sql, call.lockTimeoutMillis() > 0)) {
+                work.run();
+            } else if (Compatibility.createsTemporaryTable(sql)) {
+                AllOrNothing.run(session, call, work);
             } else {
-                AllOrNothing.run(session, call, () -> {
-                    if (!Compatibility.createsTemporaryTable(sql)) {
-                        execute("SELECT 1 FOR UPDATE"); // takes the write lock, so that the schema stays as it is read
-                    }
-                    compatibility.interpret(sql, this);
-                });
+                steps.changeSchema(work);
             }
         } finally {
             session.tableKeys.schemaChanged(session.transaction.isOpen());
         }
         return new Executed(sql, false, NOTHING);
-    }
-
-    @Override
-    public boolean isAutoCommitting() {
-        return AllOrNothing.needsTransaction(session);
-    }
-
-    @Override
-    public long transactionNumber() {
-        return session.transaction.number();
-    }
-
-    @Override
-    public Optional<TableKeys.Query> outsideTransaction() {
-        if (!session.isReadCommitted()
-                || session.isReadOnly()
-                || session.transaction.holdsLock()
-                || session.tableKeys.hasUncommittedSchema()) {
-            return Optional.empty();
-        }
-        DriverSession second = connection.secondSession();
-        Call brief = new Call(Deadline.in(call.deadline().millisForPreparation(OUTSIDE_MILLIS)));
-        return Optional.of((sql, values) -> second.query(new BoundStatement(sql, Arrays.asList(values)), brief)
-                .drain());
-    }
-
-    @Override
-    public void execute(String sql) throws SQLException {
-        session.execute(new BoundStatement(sql), Rows.ALL, call);
-    }
-
-    @Override
-    public void executeTyped(String sql) throws SQLException {
-        sqlite.runOne(new BoundStatement(sql), Rows.ALL);
-    }
-
-    @Override
-    public List<@Nullable Object[]> run(String sql, Object... values) throws SQLException {
-        return connection.queries(call).run(sql, values);
     }
 }

@@ -2,8 +2,6 @@ package io.lightraft.jdbc.liquibase;
 
 import io.lightraft.jdbc.keys.RebuildScript;
 import io.lightraft.jdbc.text.ColumnDefaults;
-import io.lightraft.jdbc.text.CreateTable;
-import io.lightraft.jdbc.text.CreateTable.Column;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -14,7 +12,6 @@ import liquibase.datatype.DataTypeFactory;
 import liquibase.datatype.LiquibaseDataType;
 import liquibase.datatype.core.DateTimeType;
 import liquibase.datatype.core.UUIDType;
-import liquibase.exception.UnexpectedLiquibaseException;
 import liquibase.statement.DatabaseFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -78,17 +75,6 @@ final class ColumnSql {
         LiquibaseDataType dataType =
                 type == null ? types.fromObject(value, database) : types.fromDescription(type, database);
         return "DEFAULT " + dataType.objectToSql(value, database);
-    }
-
-    /** Makes a column the table's AUTOINCREMENT key, which SQLite allows only for the type INTEGER. */
-    static void autoincrement(CreateTable table, Column column) {
-        List<Column> key = table.primaryKey();
-        if (!key.isEmpty() && !key.equals(List.of(column))) {
-            throw new UnexpectedLiquibaseException(
-                    "SQLite generates values only for a primary key of one column, which " + column.name()
-                            + " is not. Remove autoIncrement, or change the key.");
-        }
-        table.makeAutoincrement(column);
     }
 
     /** Returns the statements that make a table's generated ids at least {@code first}. */

@@ -6,6 +6,7 @@ import io.lightraft.jdbc.postgres.Compatibility;
 import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.text.CreateTable.Column;
 import io.lightraft.jdbc.text.CreateTable.Constraint;
+import io.lightraft.jdbc.text.SqlNames;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,7 +83,7 @@ public final class CreateGenerator extends LightraftGenerator {
 
     /** Corrects what SQLite would refuse in Liquibase's statement. */
     private static List<String> createTable(CreateTableStatement create, String standard, Database database) {
-        CreateTable table = TableRebuild.parse(standard);
+        CreateTable table = Objects.requireNonNull(CreateTable.parse(standard), standard);
         for (int i = 0; i < create.getColumns().size(); i++) {
             String name = create.getColumns().get(i);
             Column column = table.columns().get(i);
@@ -93,7 +94,7 @@ public final class CreateGenerator extends LightraftGenerator {
         }
         List<String> counters = new ArrayList<>();
         for (AutoIncrementConstraint generated : create.getAutoIncrementConstraints()) {
-            makeGeneratedKey(table, create.getTableName(), TableRebuild.column(table, generated.getColumnName()));
+            makeGeneratedKey(table, create.getTableName(), generated.getColumnName());
             counters.addAll(ColumnSql.startWith(create.getTableName(), generated.getStartWith()));
         }
         table.constraints().replaceAll(CreateGenerator::correctForeignKey);
@@ -125,12 +126,13 @@ public final class CreateGenerator extends LightraftGenerator {
         column.add(ColumnSql.defaultClause(function, column.type(), database));
     }
 
-    private static void makeGeneratedKey(CreateTable table, String tableName, Column column) {
-        if (!table.primaryKey().equals(List.of(column))) {
+    private static void makeGeneratedKey(CreateTable table, String tableName, String column) {
+        List<Column> key = table.primaryKey();
+        if (key.size() != 1 || !SqlNames.same(key.get(0).name(), column.strip())) {
             throw new UnexpectedLiquibaseException("SQLite generates values only for a primary key of one column. Make "
-                    + column.name() + " the key of " + tableName + ", or remove autoIncrement.");
+                    + column + " the key of " + tableName + ", or remove autoIncrement.");
         }
-        ColumnSql.autoincrement(table, column);
+        table.makeAutoincrement(key.get(0));
     }
 
     /** Liquibase calls a key without a name "null", and puts DEFERRABLE last or omits it. SQLite needs it first. */

@@ -173,7 +173,7 @@ public class LightraftDatabase extends SQLiteDatabase {
         return schema().firstColumn("SELECT typeof(?)", Instant.EPOCH).equals(List.of("text"));
     }
 
-    /** A rebuild that fails in a change set with {@code runInTransaction="false"} has left its savepoint open. */
+    /** A check of {@code dropTable} that fails in a change set with {@code runInTransaction="false"} has left its savepoint open. */
     @Override
     public void rollback() throws DatabaseException {
         super.rollback();

@@ -2,9 +2,7 @@ package io.lightraft.jdbc.liquibase;
 
 import io.lightraft.jdbc.keys.ColumnTypes;
 import io.lightraft.jdbc.keys.ConnectionQuery;
-import io.lightraft.jdbc.keys.RebuildScript;
 import io.lightraft.jdbc.keys.UuidColumn;
-import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.text.SqlNames;
 import io.lightraft.jdbc.value.DeclaredType;
 import java.sql.Connection;
@@ -29,21 +27,12 @@ final class SchemaQueries {
     /**
      * Returns the CREATE statement of an object.
      *
-     * @param type {@code table}, {@code view} or {@code index}
+     * @param type {@code table} or {@code view}
      */
     Optional<String> definition(String type, String name) {
         return firstColumn("SELECT sql FROM sqlite_schema WHERE type = ? AND name = ? COLLATE NOCASE", type, name)
                 .stream()
                 .findFirst();
-    }
-
-    /** See {@link RebuildScript#statements}. */
-    List<String> rebuild(String table, CreateTable before, CreateTable after) {
-        try {
-            return new RebuildScript(query, table).statements(before, after, Map.of());
-        } catch (SQLException e) {
-            throw failure(e);
-        }
     }
 
     /** Returns the CREATE statements of all triggers, and of all views but one. */

@@ -3,16 +3,11 @@ package io.lightraft.jdbc.keys;
 import static io.lightraft.jdbc.text.SqlNames.quote;
 
 import io.lightraft.jdbc.text.CreateTable;
-import io.lightraft.jdbc.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Gives the statements that replace a table by one with another definition. The rows wait in a second table meanwhile.
@@ -47,22 +42,13 @@ public final class RebuildScript {
         if (before.hasHiddenRowid() && after.hasHiddenRowid()) {
             values.put("_rowid_", "_rowid_"); // a full-text index may refer to it
         }
-        return statements(values.keySet(), values.values(), List.of(after.sql()));
-    }
-
-    /**
-     * @param columns the SQL names of the columns that get values
-     * @param creation the statements that create the empty table
-     */
-    private List<String> statements(Collection<String> columns, Collection<String> values, List<String> creation)
-            throws SQLException {
-        String names = String.join(", ", columns);
+        String names = String.join(", ", values.keySet());
         String name = quote(table);
         List<String> sql = new ArrayList<>();
         sql.add("CREATE TABLE " + COPY + "(" + names + ")"); // without types, so that no value is converted
-        sql.add("INSERT INTO " + COPY + " SELECT " + String.join(", ", values) + " FROM " + name);
-        boolean keepsCounter = hasAutoincrement(definitions("table")) && hasAutoincrement(creation);
-        sql.addAll(keepsCounter ? keepingCounter(recreate(creation)) : recreate(creation));
+        sql.add("INSERT INTO " + COPY + " SELECT " + String.join(", ", values.values()) + " FROM " + name);
+        boolean keepsCounter = hasAutoincrement(before) && hasAutoincrement(after);
+        sql.addAll(keepsCounter ? keepingCounter(recreate(after)) : recreate(after));
         sql.addAll(definitions("index")); // a foreign key to the table itself may need one
         // OR ABORT overrules an ON CONFLICT clause, which would drop rows without a word.
         sql.add("INSERT OR ABORT INTO " + name + "(" + names + ") SELECT * FROM " + COPY);
@@ -75,26 +61,7 @@ public final class RebuildScript {
         return sql;
     }
 
-    /** Returns the statements that run an ALTER TABLE … ADD COLUMN while the table is empty. */
-    public List<String> addingColumn(String alterTable) throws SQLException {
-        List<String> creation = new ArrayList<>(definitions("table"));
-        CreateTable definition = creation.isEmpty() ? null : CreateTable.parse(creation.get(0));
-        if (definition == null) {
-            return List.of(alterTable); // SQLite says why it can't be altered
-        }
-        creation.add(alterTable);
-        TableKey key = TableKey.of(query.run(TableKey.QUERY, table));
-        Set<String> columns = new LinkedHashSet<>(key.columns());
-        columns.removeAll(key.generated());
-        String rowid = key.rowidName();
-        if (definition.hasRowid() && rowid != null) {
-            columns.add(rowid); // a full-text index may refer to it
-        }
-        List<String> names = columns.stream().map(SqlNames::quote).toList();
-        return statements(names, names, creation);
-    }
-
-    /** Returns the CREATE statements of the table, or of its indexes or triggers in the order of their creation. */
+    /** Returns the CREATE statements of the table's indexes or triggers, in the order of their creation. */
     private List<String> definitions(String type) throws SQLException {
         return query
                 .run(
@@ -106,16 +73,13 @@ public final class RebuildScript {
                 .toList();
     }
 
-    private static boolean hasAutoincrement(List<String> statements) {
-        return statements.stream()
-                .flatMap(sql -> Stream.ofNullable(CreateTable.parse(sql)))
-                .flatMap(definition -> definition.allConstraints().stream())
-                .anyMatch(CreateTable.Constraint::isAutoincrement);
+    private static boolean hasAutoincrement(CreateTable definition) {
+        return definition.allConstraints().stream().anyMatch(CreateTable.Constraint::isAutoincrement);
     }
 
-    private List<String> recreate(List<String> creation) {
+    private List<String> recreate(CreateTable definition) {
         List<String> sql = new ArrayList<>(dropKeepingChildren(table));
-        sql.addAll(creation);
+        sql.add(definition.sql());
         return sql;
     }
 

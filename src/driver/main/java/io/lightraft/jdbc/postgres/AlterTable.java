@@ -3,7 +3,6 @@ package io.lightraft.jdbc.postgres;
 import static io.lightraft.jdbc.text.SqlNames.quote;
 
 import io.lightraft.jdbc.postgres.DataType.Kind;
-import io.lightraft.jdbc.postgres.Dependents.Dependent;
 import io.lightraft.jdbc.syntax.Dialect;
 import io.lightraft.jdbc.syntax.Expression;
 import io.lightraft.jdbc.syntax.Expression.Cast;
@@ -141,7 +140,7 @@ final class AlterTable {
 
     private PendingChange change() throws SQLException {
         if (pending == null) {
-            pending = new PendingChange(tables, name);
+            pending = new PendingChange(tables, tables.edit(name));
         }
         return pending;
     }
@@ -152,7 +151,12 @@ final class AlterTable {
 
     private void finish() throws SQLException {
         if (pending != null) {
+            CreateTable before = pending.before;
             pending.apply();
+            if (pending.edit.table.columns().stream()
+                    .anyMatch(column -> before.findColumn(column.name()).isEmpty())) {
+                dependents.checkViewsOf(name);
+            }
             pending = null;
         }
     }
@@ -223,28 +227,11 @@ final class AlterTable {
         for (Constraint constraint : column.constraints()) {
             requireParent(constraint);
         }
-        Optional<String> sequence = Sequences.of(column);
-        String value = column.has("DEFAULT") ? column.defaultValue() : "NULL";
-        edit.conversions.put(
-                column.name(), sequence.isPresent() ? tables.sequences.numberRows(sequence.get(), name) : value);
         if (column.has("PRIMARY")) {
             edit.completeKey();
         }
         ObjectNames.assign(name, edit.table);
-        if (sequence.isPresent() || needsCopy(column)) {
-            change().byCopy();
-        } else {
-            change().inPlace("ADD COLUMN " + column.sql());
-        }
-    }
-
-    /** SQLite's ADD COLUMN refuses these, at least if the table has rows. */
-    private static boolean needsCopy(Column column) {
-        return column.has("PRIMARY")
-                || column.has("UNIQUE")
-                || column.isGenerated()
-                || column.defaultValue().startsWith("(")
-                || (column.has("REFERENCES") && column.has("DEFAULT"));
+        change().added(column);
     }
 
     private static boolean cascades(Cursor action) throws SQLException {
@@ -327,19 +314,10 @@ final class AlterTable {
                 }
             }
         }
-        table.columns().remove(column);
-        for (Constraint constraint : table.allConstraints()) {
-            if (Dependents.uses(constraint, dropped)) {
-                table.remove(constraint::equals);
-                change().dropped(constraint);
-            }
-        }
+        change().drop(column);
         dropReferences(key -> key.contains(SqlNames.upper(dropped)), dropped, cascades, false);
         dependents.dropViews(dependents.of(name, dropped, Create.Kind.VIEW), dropped, cascades);
-        for (Dependent index : dependents.of(name, dropped, Create.Kind.INDEX)) {
-            schema.run("DROP INDEX " + quote(index.name()));
-        }
-        change().dropped(column);
+        dependents.dropIndexes(name, dropped);
     }
 
     private void alterColumn(String columnName, Cursor action) throws SQLException {

@@ -119,6 +119,12 @@ final class Dependents {
         }
     }
 
+    void dropIndexes(String table, String column) throws SQLException {
+        for (Dependent index : of(table, column, Kind.INDEX)) {
+            schema.run("DROP INDEX " + quote(index.name));
+        }
+    }
+
     /** Fails if a view on a table or view can no longer run. SQLite would find out only with its next query. */
     void checkViewsOf(String table) throws SQLException {
         for (Dependent view : of(table, Kind.VIEW)) {

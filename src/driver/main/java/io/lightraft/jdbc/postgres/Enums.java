@@ -105,7 +105,7 @@ final class Enums {
         tables.lock(users);
         replaceView(name, name, labels);
         for (String user : users) {
-            PendingChange change = new PendingChange(tables, user);
+            PendingChange change = new PendingChange(tables, tables.edit(user));
             for (Column column : change.edit.table.columns()) {
                 if (hasType(column, name)) {
                     change.widen(column, DataType.ofEnum(name, labels));

@@ -101,9 +101,13 @@ final class Indexes {
                 "SELECT tbl_name FROM sqlite_schema WHERE type = 'index' AND name = ? COLLATE NOCASE", index);
     }
 
+    boolean isOn(String index, String table) throws SQLException {
+        return tableOf(index).stream().anyMatch(owner -> SqlNames.same(owner, table));
+    }
+
     /** Whether ALTER TABLE … DROP CONSTRAINT can mean this index. */
     boolean isConstraint(String index, String table) throws SQLException {
-        return tableOf(index).stream().anyMatch(owner -> SqlNames.same(owner, table))
+        return isOn(index, table)
                 && schema.definition("index", index)
                         .filter(sql -> !sql.contains(NO_CONSTRAINT))
                         .isPresent();

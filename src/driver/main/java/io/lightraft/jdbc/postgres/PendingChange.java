@@ -44,12 +44,12 @@ final class PendingChange {
     private int droppedColumns;
     private boolean copies;
 
-    PendingChange(Tables tables, String name) throws SQLException {
+    PendingChange(Tables tables, TableEdit edit) throws SQLException {
         this.tables = tables;
-        this.name = name;
+        this.edit = edit;
+        name = edit.name;
         schema = tables.schema;
         before = schema.table(name);
-        edit = tables.edit(name);
     }
 
     /** Notes an edit of the definition, and the action of SQLite's that makes it. */
@@ -67,8 +67,30 @@ final class PendingChange {
         copies = true;
     }
 
+    /** Notes a new column, whose default fills the existing rows. */
+    void added(Column column) throws SQLException {
+        Optional<String> sequence = Sequences.of(column);
+        edit.conversions.put(
+                column.name(),
+                sequence.isPresent() ? tables.sequences.numberRows(sequence.get(), name) : defaultOf(column));
+        if (sequence.isPresent() || needsCopy(column)) {
+            byCopy();
+        } else {
+            inPlace("ADD COLUMN " + column.sql());
+        }
+    }
+
+    /** SQLite's ADD COLUMN refuses these, at least if the table has rows. */
+    private static boolean needsCopy(Column column) {
+        return column.has("PRIMARY")
+                || column.has("UNIQUE")
+                || (column.isGenerated() && CreateTable.mentions(column.sql(), "STORED"))
+                || column.defaultValue().matches("(?is)\\(.*|CURRENT_\\w+")
+                || (column.has("REFERENCES") && column.has("DEFAULT"));
+    }
+
     void dropped(Constraint constraint) {
-        if (constraint.kind().equals("CHECK") && storedWithNameOf(constraint) == 1) {
+        if (constraint.kind().equals("CHECK") && !constraint.name().isEmpty() && storedWithNameOf(constraint) == 1) {
             inPlace("DROP CONSTRAINT " + quote(constraint.name()));
         } else {
             byCopy();
@@ -88,7 +110,9 @@ final class PendingChange {
         if (limitsOf(column).isEmpty()) {
             dropLimits(old);
         }
-        if (!old.type().equals(column.type()) || isAutoincrement(old) != isAutoincrement(column)) {
+        if (!old.type().equals(column.type())
+                || isAutoincrement(old) != isAutoincrement(column)
+                || old.isGenerated() != column.isGenerated()) {
             byCopy();
         } else if (!defaultOf(old).equals(defaultOf(column))) {
             inPlaceIfPossible(column, "SET DEFAULT " + defaultOf(column));
@@ -103,12 +127,20 @@ final class PendingChange {
         return column.has("DEFAULT") ? column.defaultValue() : "NULL";
     }
 
+    /** Gives a column a type of SQLite's, which has no limit. Only its affinity converts values. */
+    void redeclare(Column column, String type) {
+        dropLimits(column);
+        column.constraints().removeIf(Constraint::isTypeLimit);
+        if (!column.type().equals(type)) {
+            inPlaceIfPossible(column, "TYPE " + type);
+        }
+        column.setType(type);
+    }
+
     /** Gives a column a type that stores values as its old one does, and so needs only another CHECK. */
     void widen(Column column, DataType type) {
-        List<Constraint> old = dropLimits(column);
-        if (!column.type().equals(type.declared())) {
-            inPlaceIfPossible(column, "TYPE " + type.declared());
-        }
+        List<Constraint> old = limitsOf(column);
+        redeclare(column, type.declared());
         edit.setType(column, type);
         for (Constraint limit : limitsOf(column)) {
             if (storedWithNameOf(limit) > 0 && old.stream().noneMatch(one -> SqlNames.same(one.name(), limit.name()))) {
@@ -122,14 +154,22 @@ final class PendingChange {
         return column.constraints().stream().filter(Constraint::isTypeLimit).toList();
     }
 
-    private List<Constraint> dropLimits(Column column) {
-        List<Constraint> limits = limitsOf(column);
-        limits.forEach(this::dropped);
-        return limits;
+    private void dropLimits(Column column) {
+        limitsOf(column).forEach(this::dropped);
     }
 
-    /** SQLite's DROP COLUMN writes all rows, so several cost more than a rebuild. */
-    void dropped(Column column) {
+    /** Removes a column with its constraints. SQLite's DROP COLUMN writes all rows, so several cost more than a rebuild. */
+    void drop(Column column) throws SQLException {
+        edit.table.columns().remove(column);
+        for (Constraint constraint : edit.table.allConstraints()) {
+            if (Dependents.uses(constraint, column.name())) {
+                if (constraint.kind().matches("GENERATED|AS")) {
+                    throw Schema.invalid("A generated column uses " + column.name() + ". Drop that first.");
+                }
+                edit.table.remove(constraint::equals);
+                dropped(constraint);
+            }
+        }
         release(column);
         dropLimits(column); // one may stand behind the columns
         inPlace("DROP COLUMN " + quote(column.name()));
@@ -211,6 +251,9 @@ final class PendingChange {
             tables.sequences.catchUp(sequence);
         }
         copies = copies || !tryInPlace();
+        if (copies && droppedColumns > 0) {
+            schema.resolveQuotedTexts();
+        }
         if (copies) {
             tables.rebuild(edit);
         }
@@ -223,13 +266,9 @@ final class PendingChange {
             tables.sequences.release(sequence);
         }
         if (copies && droppedColumns > 0) {
-            schema.checkTriggers();
+            schema.checkViewsAndTriggers();
         }
         checkChildren();
-        if (edit.table.columns().stream()
-                .anyMatch(column -> before.findColumn(column.name()).isEmpty())) {
-            tables.dependents.checkViewsOf(name);
-        }
     }
 
     /** Returns false if a rebuild has to do the rest. */

@@ -4,6 +4,7 @@ import io.lightraft.jdbc.keys.RebuildScript;
 import io.lightraft.jdbc.text.CreateTable;
 import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -89,12 +90,26 @@ final class Schema {
         return names("PRAGMA " + pragma).equals(List.of("1"));
     }
 
-    /** Fails if a trigger uses a column that is gone. SQLite checks all triggers when any column is renamed. */
-    void checkTriggers() throws SQLException {
+    /**
+     * Gives single quotes to each quoted name in a view or trigger that is no column, and so a text. SQLite does that when
+     * any column is renamed, and fails for any other unknown name.
+     */
+    void resolveQuotedTexts() throws SQLException {
         runAll(List.of(
                 "CREATE TABLE triggers_being_checked(a)",
                 "ALTER TABLE triggers_being_checked RENAME COLUMN a TO b",
                 "DROP TABLE triggers_being_checked"));
+    }
+
+    /** Fails if a view or trigger uses a column that has gone since {@link #resolveQuotedTexts}. */
+    void checkViewsAndTriggers() throws SQLException {
+        String query = "SELECT sql FROM sqlite_schema WHERE type IN ('view', 'trigger')";
+        List<String> definitions = new ArrayList<>(names(query));
+        resolveQuotedTexts();
+        definitions.removeAll(names(query));
+        if (!definitions.isEmpty()) {
+            throw invalid("A column can't be dropped while this uses it: " + definitions.get(0));
+        }
     }
 
     /** See {@link RebuildScript#statements}. */

@@ -166,7 +166,6 @@ final class Tables {
         for (String sequence : used) {
             sequences.catchUp(sequence);
         }
-        ObjectNames.assign(edit.name, edit.table);
         deferredChecks.replace(edit.name, schema.rebuildScript(edit.name, edit.table, edit.conversions));
         used.addAll(Sequences.of(edit.table));
         for (String sequence : used) {

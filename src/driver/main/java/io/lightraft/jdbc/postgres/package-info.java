@@ -6,6 +6,8 @@
  * Anything else is interpreted by {@code Statements}, which reads the schema and runs SQLite's statements under the write
  * lock. The driver keeps no state for this: sequences are tables, enums are views,
  * and the rest is in the definitions of the tables, so that it is replicated, backed up and rolled back with them.
+ *
+ * <p>Tables are altered here also without the option, through {@link io.lightraft.jdbc.postgres.SqliteAlterTable}.
  */
 @NullMarked
 package io.lightraft.jdbc.postgres;

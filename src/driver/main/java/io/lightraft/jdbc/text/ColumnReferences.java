@@ -4,20 +4,13 @@ import io.lightraft.jdbc.text.Tokens.Range;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** Finds the uses of a column in an index or a constraint. A function or a sort order may be spelled the same. */
-public final class ColumnReferences {
+/** Finds the uses of a column in a constraint. A function or a sort order may be spelled the same. */
+final class ColumnReferences {
 
     /** The punctuation after which an operand begins. */
     private static final Pattern BEFORE_OPERAND = Pattern.compile("[-+*/%<>=!|&~(,.]+");
 
     private ColumnReferences() {}
-
-    /** Whether the terms or the WHERE clause of a CREATE INDEX statement use a column. */
-    public static boolean inIndex(String createIndex, String column) {
-        Tokens tokens = new Tokens(createIndex);
-        int open = tokens.find(0, tokens.size(), "(");
-        return inRange(tokens, new Range(open, tokens.size() - 1), column);
-    }
 
     static boolean inRange(Tokens tokens, Range range, String column) {
         return IntStream.rangeClosed(range.first(), range.last())

@@ -9,21 +9,21 @@ class ColumnReferencesTests {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            i ON t(a DESC)                      | desc   | false
-            i ON t(a, desc)                     | desc   | true
-            i ON t(desc DESC)                   | desc   | true
-            i ON t(a) WHERE (a <> desc)         | desc   | true
-            i ON t(date(a))                     | date   | false
-            i ON t(date(date))                  | date   | true
-            i ON t(CAST(a AS text))             | text   | false
-            i ON t(a COLLATE binary)            | binary | false
-            i ON t(CASE a WHEN 1 THEN 2 END)    | end    | false
-            i ON t(a) WHERE t.a = 'b'           | t      | false
-            i ON t(a) WHERE t.a = 'b'           | b      | false
-            "i(b)" ON t(a)                      | b      | false
-            "i(b)" ON t(a)                      | A      | true
+            UNIQUE (a DESC)                     | desc   | false
+            UNIQUE (a, desc)                    | desc   | true
+            UNIQUE (desc DESC)                  | desc   | true
+            CHECK ((a <> desc))                 | desc   | true
+            CHECK (date(a))                     | date   | false
+            CHECK (date(date))                  | date   | true
+            CHECK (CAST(a AS text))             | text   | false
+            UNIQUE (a COLLATE binary)           | binary | false
+            CHECK (CASE a WHEN 1 THEN 2 END)    | end    | false
+            CHECK (t.a = 'b')                   | t      | false
+            CHECK (t.a = 'b')                   | b      | false
+            CONSTRAINT "i(b)" UNIQUE (a)        | b      | false
+            CONSTRAINT "i(b)" UNIQUE (a)        | A      | true
             """)
-    void tellsAColumnFromOtherWordsOfTheSameSpelling(String index, String column, boolean isUsed) {
-        assertThat(ColumnReferences.inIndex("CREATE INDEX " + index, column)).isEqualTo(isUsed);
+    void tellsAColumnFromOtherWordsOfTheSameSpelling(String constraint, String column, boolean isUsed) {
+        assertThat(CreateTable.Constraint.of(constraint).covers(column)).isEqualTo(isUsed);
     }
 }

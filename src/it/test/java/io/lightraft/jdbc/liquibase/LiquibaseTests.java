@@ -375,6 +375,61 @@ class LiquibaseTests {
         assertRefused("INSERT INTO made VALUES ('a'), ('a')", "UNIQUE");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "addDefaultValue: {tableName: parent, columnName: a, defaultValueNumeric: 8}",
+                "dropDefaultValue: {tableName: parent, columnName: a}",
+                "modifyDataType: {tableName: parent, columnName: c, newDataType: varchar(99)}",
+                "addColumn: {tableName: parent, columns: [{column: {name: x AS (a + 1), computed: true}}]}"
+            })
+    void aChangeThatWritesNoRowKeepsTheTable(String change) throws Exception {
+        update("", "{" + change + "}");
+
+        assertThat(sql("SELECT name FROM sqlite_schema WHERE name IN ('parent', 'child') ORDER BY rowid"))
+                .containsExactly("parent", "child");
+        assertTheRestIsIntact();
+    }
+
+    /** A key needs a rebuild, after which SQLite would take the quoted name for a text. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "VIEW user AS SELECT \"gone\" FROM made",
+                "VIEW user AS SELECT \"gone\" FROM everything",
+                "TRIGGER user AFTER INSERT ON log BEGIN UPDATE made SET a = \"gone\"; END"
+            })
+    void aColumnIsDroppedOnlyIfNothingNamesIt(String user) throws Exception {
+        sql("CREATE TABLE made(a, gone UNIQUE); CREATE VIEW everything AS SELECT *, \"a text\" AS t FROM made");
+        sql("INSERT INTO made VALUES (1, 2); CREATE " + user);
+        String drop = "{dropColumn: {tableName: made, columnName: gone}}";
+
+        assertThatThrownBy(() -> update("", drop)).hasMessageContaining("user");
+        sql("DROP " + user.split(" ", -1)[0] + " user");
+        update("", drop);
+
+        assertThat(sql("SELECT a || t FROM everything")).containsExactly("1a text");
+        sql("DROP VIEW everything");
+    }
+
+    @Test
+    void aColumnIsNotDroppedFromUnderAGeneratedOne() throws Exception {
+        sql("CREATE TABLE made(a, b AS (a + 1), c)");
+
+        assertThatThrownBy(() -> update("", "{dropColumn: {tableName: made, columnName: a}}"))
+                .hasMessageContaining("generated column");
+    }
+
+    @Test
+    void keysOfOneNameAreDroppedByTheirKind() throws Exception {
+        sql("CREATE TABLE made(a CONSTRAINT k REFERENCES kind); CREATE UNIQUE INDEX k ON made(a)");
+
+        update("", "{dropUniqueConstraint: {tableName: made, constraintName: k}}");
+
+        sql("INSERT INTO made VALUES (-1), (-1)");
+        assertRefused("INSERT INTO made VALUES (8)", "FOREIGN KEY");
+    }
+
     @Test
     void aViewIsNotRenamedIfThatWouldDropATriggerOfTheSameName() throws Exception {
         sql("CREATE TRIGGER names INSTEAD OF INSERT ON names BEGIN SELECT 1; END");

@@ -1,0 +1,77 @@
+package io.lightraft.jdbc;
+
+import io.lightraft.jdbc.hrana.Call;
+import io.lightraft.jdbc.hrana.Deadline;
+import io.lightraft.jdbc.keys.TableKeys;
+import io.lightraft.jdbc.postgres.Compatibility;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the statements in SQLite's SQL that one of the program's stands for, as part of its call. */
+final class SqliteSession implements Compatibility.Session {
+
+    /** How long a write outside the transaction may wait. The transaction itself may hold its row. */
+    private static final long OUTSIDE_MILLIS = 5_000;
+
+    private final LightraftConnection connection;
+    private final DriverSession session;
+    private final Runner sqlite;
+    private final Call call;
+
+    SqliteSession(LightraftConnection connection, Runner sqlite, Call call) {
+        this.connection = connection;
+        this.sqlite = sqlite;
+        this.call = call;
+        session = connection.session();
+    }
+
+    /** Runs a change all or nothing. The write lock keeps the schema as it is read. */
+    void changeSchema(AllOrNothing.Work change) throws SQLException {
+        AllOrNothing.run(session, call, () -> {
+            execute("SELECT 1 FOR UPDATE");
+            change.run();
+        });
+    }
+
+    @Override
+    public boolean isAutoCommitting() {
+        return AllOrNothing.needsTransaction(session);
+    }
+
+    @Override
+    public long transactionNumber() {
+        return session.transaction.number();
+    }
+
+    @Override
+    public Optional<TableKeys.Query> outsideTransaction() {
+        if (!session.isReadCommitted()
+                || session.isReadOnly()
+                || session.transaction.holdsLock()
+                || session.tableKeys.hasUncommittedSchema()) {
+            return Optional.empty();
+        }
+        DriverSession second = connection.secondSession();
+        Call brief = new Call(Deadline.in(call.deadline().millisForPreparation(OUTSIDE_MILLIS)));
+        return Optional.of((sql, values) -> second.query(new BoundStatement(sql, Arrays.asList(values)), brief)
+                .drain());
+    }
+
+    @Override
+    public void execute(String sql) throws SQLException {
+        session.execute(new BoundStatement(sql), Rows.ALL, call);
+    }
+
+    @Override
+    public void executeTyped(String sql) throws SQLException {
+        sqlite.runOne(new BoundStatement(sql), Rows.ALL);
+    }
+
+    @Override
+    public List<@Nullable Object[]> run(String sql, Object... values) throws SQLException {
+        return connection.queries(call).run(sql, values);
+    }
+}
