@@ -58,10 +58,20 @@ final class Dependents {
                     found.add(new Dependent(kind, name, tree.get(), names));
                 }
             } else if (CreateTable.mentions(sql, table) && !SqlNames.same(name, table)) {
-                throw new Refusal(table, "The driver can't read the definition of " + name + ". Drop that first.");
+                throw unreadable(table, name);
             }
         }
         return found;
+    }
+
+    Dependent view(String name) throws SQLException {
+        SyntaxTree tree = SyntaxTree.parse(schema.definition("view", name).orElse(""), Dialect.SQLITE)
+                .orElseThrow(() -> unreadable(name, name));
+        return new Dependent(Kind.VIEW, name, tree, new Names(tree, schema::columns));
+    }
+
+    private static Refusal unreadable(String changed, String dependent) {
+        return new Refusal(changed, "The driver can't read the definition of " + dependent + ". Drop that first.");
     }
 
     private List<String> columnsOf(String table, Map<String, List<String>> known) throws SQLException {

@@ -128,6 +128,12 @@ final class Enums {
         for (String table : users(label.type())) {
             addDependents(table, dependents);
         }
+        String casting = "SELECT name FROM sqlite_schema WHERE type = 'view' AND instr(sql, ?) AND instr(sql, ?)";
+        for (String view : schema.names(casting, RenamedLabel.CASTS_TO_ENUM, literal(label.oldLabel()))) {
+            Dependent dependent = tables.dependents.view(view);
+            addDependents(view, dependents);
+            dependents.putIfAbsent(dependent.description(), dependent);
+        }
         Map<String, String> definitions = new LinkedHashMap<>();
         for (Map.Entry<String, Dependent> entry : dependents.entrySet()) {
             Dependent dependent = entry.getValue();

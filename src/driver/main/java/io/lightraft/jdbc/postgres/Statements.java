@@ -161,7 +161,8 @@ final class Statements {
             schema.run("DROP VIEW IF EXISTS " + name);
         }
         String create = "CREATE " + kind + (ifMissing ? " IF NOT EXISTS " : " ");
-        schema.runTyped(create + tables.head(view) + columns + " AS " + query(words));
+        String head = tables.head(view) + RenamedLabel.commentFor(words.ahead().rest());
+        schema.runTyped(create + head + columns + " AS " + query(words));
         schema.rows("SELECT * FROM " + name + " LIMIT 0"); // SQLite would accept a query that can't run
         if (replaces) {
             tables.dependents.checkViewsOf(view.name());

@@ -158,6 +158,23 @@ class MigrationsTests {
         assertThat(column("SELECT n FROM t ORDER BY id")).containsExactly("1", "2");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT 'new'::st AS s",
+                "SELECT id, CASE WHEN id > 1 THEN CAST('new' AS st) END AS s FROM t",
+                "SELECT s FROM t UNION SELECT 'new'",
+                "SELECT coalesce(s, s)::text = 'new' AS x FROM t",
+                "SELECT w = 'new' AS x FROM (SELECT coalesce(s, s)::text AS w FROM t) AS q",
+                "SELECT (SELECT s FROM t) = 'new' AS x"
+            })
+    void aLabelIsNotRenamedWhileAViewMayHaveIt(String query) {
+        db.execute("CREATE TYPE st AS ENUM ('new'); CREATE TABLE t(id int, s st); CREATE VIEW v AS " + query);
+
+        assertThatThrownBy(() -> db.execute("ALTER TYPE st RENAME VALUE 'new' TO 'open'"))
+                .hasMessageContaining("can't tell whether it is this label in the view v");
+    }
+
     @Test
     void aWidenedColumnHasItsNewLengthAlsoAfterARebuild() throws SQLException {
         db.execute("CREATE TABLE t(s varchar(3))");
