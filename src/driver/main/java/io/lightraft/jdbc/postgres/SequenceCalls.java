@@ -127,6 +127,9 @@ final class SequenceCalls {
             return false;
         }
         Query rows = insert.rows().get();
+        if (rows.children().size() == 1 && rows.arms().get(0) instanceof Subquery inParentheses) {
+            rows = inParentheses.query();
+        }
         return rows.arms().size() == 1
                 && rows.limit().isEmpty()
                 && rows.arms().get(0) instanceof Select select

@@ -12,6 +12,7 @@ import java.sql.SQLSyntaxErrorException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /** Interprets the statements that define a schema. */
@@ -157,15 +158,32 @@ final class Statements {
         boolean exists = (ifMissing || replaces) && tables.isCreated(view);
         if (exists && ifMissing) {
             return;
-        } else if (replaces) {
+        }
+        String head = tables.head(view) + RenamedLabel.commentFor(words.ahead().rest());
+        String body = columns + " AS " + query(words);
+        if (exists && !tables.dependents.of(view.name(), Create.Kind.VIEW).isEmpty()) {
+            pinViewsOn(view.name(), body);
+        }
+        if (replaces) {
             schema.run("DROP VIEW IF EXISTS " + name);
         }
-        String create = "CREATE " + kind + (ifMissing ? " IF NOT EXISTS " : " ");
-        String head = tables.head(view) + RenamedLabel.commentFor(words.ahead().rest());
-        schema.runTyped(create + head + columns + " AS " + query(words));
+        schema.runTyped("CREATE " + kind + (ifMissing ? " IF NOT EXISTS " : " ") + head + body);
         schema.rows("SELECT * FROM " + name + " LIMIT 0"); // SQLite would accept a query that can't run
         if (replaces) {
             tables.dependents.checkViewsOf(view.name());
+        }
+    }
+
+    /** Keeps other views from seeing the columns that a view gains, or their new order. */
+    private void pinViewsOn(String view, String newBody) throws SQLException {
+        schema.run("CREATE TEMP VIEW replacing_view " + newBody);
+        List<String> columns = schema.columns("replacing_view");
+        schema.run("DROP VIEW temp.replacing_view");
+        List<String> old = schema.columns(view);
+        for (int i = 0; i < columns.size(); i++) {
+            if (i >= old.size() || !SqlNames.same(columns.get(i), old.get(i))) {
+                ViewNames.pin(tables, view, Optional.empty(), columns.get(i));
+            }
         }
     }
 
