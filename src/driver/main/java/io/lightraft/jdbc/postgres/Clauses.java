@@ -17,6 +17,7 @@ import io.lightraft.jdbc.syntax.Syntax.Query;
 import io.lightraft.jdbc.syntax.Syntax.Select;
 import io.lightraft.jdbc.syntax.Syntax.Table;
 import io.lightraft.jdbc.syntax.Syntax.Update;
+import io.lightraft.jdbc.text.QueryColumns;
 import io.lightraft.jdbc.text.SqlNames;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -36,6 +37,7 @@ final class Clauses {
 
     /** Respells a node. Call it for each, from the inside out. */
     void respell(Syntax node) throws SQLException {
+        QueryColumns.fixRandomValues(node, out);
         if (node instanceof Select select) {
             labelColumns(select);
         } else if (node instanceof Query query) {

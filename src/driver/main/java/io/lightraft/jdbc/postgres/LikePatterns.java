@@ -30,9 +30,11 @@ final class LikePatterns {
     private LikePatterns() {}
 
     /** A literal stays one, so that SQLite can use an index for its prefix. */
-    static String toGlob(Value pattern, Value escape) {
+    static String toGlob(Value pattern, Value escape) throws Refusal {
         Optional<String> character = escape.text();
-        if (character.isEmpty()) {
+        if (!escape.fragment().isRepeatable()) {
+            throw new Refusal("ESCAPE", "Give it a character, a parameter or a column.");
+        } else if (character.isEmpty()) {
             // The character is known only when the statement runs, so it is first replaced by a known one.
             String marked = "replace(" + pattern.sql() + ", " + escape.sql() + ", '\uFDD3')";
             return replacing(marked, steps("\uFDD3"), to -> to.equals("\uFDD3") ? escape.sql() : literal(to));

@@ -10,7 +10,8 @@ public record Fragment(String sql, Traits traits) {
      * What is within an expression.
      *
      * @param isVolatile whether each evaluation may give another value, as with {@code random()}
-     * @param isPinned whether it can't move into a subquery: it has an aggregate, is part of a definition, or lacks an anchor that it needs
+     * @param isPinned whether it can't move into a subquery: it has {@code count(*)} or a window, is part of a
+     *     definition, or lacks an anchor that it needs
      * @param anchor a column of its row, or "". SQLite evaluates a subquery that has none only once for all rows
      */
     public record Traits(boolean isVolatile, boolean hasQuery, boolean isPinned, String anchor) {
@@ -62,8 +63,8 @@ public record Fragment(String sql, Traits traits) {
         } else if (traits.isVolatile || sql.length() > MAX_PINNED_CHARS) {
             throw new SQLException(
                     "Cannot convert " + sql.substring(0, Math.min(sql.length(), 80))
-                            + ": around an aggregate or in a definition, a value must not be random, and conversions"
-                            + " can be nested only a few times. Compute the inner part in a subquery or a column.",
+                            + ": in a table or index, and around count(*) or a window function, a value must not be"
+                            + " random, and conversions can be nested only a few times. Compute the inner part in a subquery or a column.",
                     SyntaxTree.TOO_COMPLEX);
         }
         return new Fragment(expression.apply("(" + sql + ")"), traits);

@@ -265,12 +265,15 @@ public final class Names {
         return Optional.ofNullable(alias).map(item -> new Column(key, List.of(new Selected(item.value()))));
     }
 
-    /** Whether a name may stand for an expression of its own query. This looks up no table. */
-    public boolean mayBeAlias(Reference reference) {
+    /** Whether a name stands for an expression that its own query selects. */
+    public boolean isAlias(Reference reference) throws SQLException {
         Scope scope = scopes.get(reference);
-        return scope != null
-                && reference.name().qualifier().isEmpty()
-                && scope.aliases.containsKey(reference.name().key());
+        Item item = scope == null ? null : scope.aliases.get(reference.name().key());
+        return item != null
+                && resolve(reference).stream()
+                        .flatMap(column -> column.origins.stream())
+                        .anyMatch(origin -> origin instanceof Selected selected
+                                && selected.value.span().equals(item.value().span()));
     }
 
     private @Nullable Column find(Syntax source, String key) throws SQLException {

@@ -39,14 +39,12 @@ public final class Rewriter {
     private final Names names;
     private final NavigableMap<Integer, Replacement> replacements = new TreeMap<>();
     private final IdentityHashMap<Syntax, Traits> traits = new IdentityHashMap<>();
-    private final boolean hasVolatileCall;
     private long copiedChars;
     private boolean isChanged;
 
     public Rewriter(SyntaxTree tree, Names names) {
         this.tree = tree;
         this.names = names;
-        hasVolatileCall = isVolatile(tree.root());
         for (Parameter parameter : tree.parameters()) {
             replacements.put(
                     parameter.span().start(), new Replacement(parameter.span().end(), "?" + parameter.number()));
@@ -148,25 +146,25 @@ public final class Rewriter {
             return new Traits(true, false, anchor.isEmpty(), anchor.orElse(""));
         }
         if (node instanceof Reference reference) {
-            if (names.mayBeAlias(reference)) {
-                return Traits.PINNED;
-            }
-            // SQLite may put a subquery's expression in the place of each use of its name.
-            return hasVolatileCall && standsForVolatile(reference) ? new Traits(true, false, false, "") : Traits.PLAIN;
+            return names.isAlias(reference) ? Traits.PINNED : Traits.PLAIN;
         }
         // The driver replaces nextval by a number, or by a window function.
         return node instanceof Call call
                         && (call.isWindow()
-                                || isAggregate(call)
+                                || (isAggregate(call) && !namesColumn(call))
                                 || call.function().equals("NEXTVAL"))
                 ? Traits.PINNED
                 : Traits.PLAIN;
     }
 
-    private boolean standsForVolatile(Reference reference) throws SQLException {
-        return names.resolve(reference).stream()
-                .flatMap(column -> column.origins().stream())
-                .anyMatch(origin -> origin instanceof Names.Selected selected && isVolatile(selected.value()));
+    /** An aggregate belongs to the query whose columns it names, also from within a subquery. */
+    private boolean namesColumn(Call aggregate) throws SQLException {
+        for (Syntax node : aggregate.insideOut(inner -> !(inner instanceof Subquery))) {
+            if (node instanceof Reference column && names.resolve(column).isPresent()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean isAggregate(Call call) {

@@ -4,15 +4,52 @@ import io.lightraft.jdbc.syntax.Conversion;
 import io.lightraft.jdbc.syntax.Expression.Subquery;
 import io.lightraft.jdbc.syntax.Fragment;
 import io.lightraft.jdbc.syntax.Rewriter;
+import io.lightraft.jdbc.syntax.Syntax;
+import io.lightraft.jdbc.syntax.Syntax.Create;
+import io.lightraft.jdbc.syntax.Syntax.Derived;
+import io.lightraft.jdbc.syntax.Syntax.Item;
+import io.lightraft.jdbc.syntax.Syntax.NamedQuery;
 import io.lightraft.jdbc.syntax.Syntax.Query;
+import io.lightraft.jdbc.syntax.Syntax.Values;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Converts the columns of a query outside it, so that its conditions, order and DISTINCT see them as they were. */
 public final class QueryColumns {
 
     private QueryColumns() {}
+
+    /**
+     * Makes the query of a view, WITH or FROM compute a random value once for each row. Unless it has an OFFSET, SQLite
+     * merges it into the query around it, and computes a column again for each use of its name.
+     */
+    public static void fixRandomValues(Syntax node, Rewriter out) throws SQLException {
+        Query query = namedQuery(node).filter(QueryColumns::selectsRandom).orElse(null);
+        if (query != null && query.limit().isEmpty()) {
+            out.wrap(query, "", " LIMIT -1 OFFSET 0");
+        } else if (query != null && query.limit().size() == 1) {
+            out.wrap(query.limit().get(0), "", " OFFSET 0");
+        }
+    }
+
+    static Optional<Query> namedQuery(Syntax node) {
+        if (node instanceof Derived derived && derived.rows() instanceof Subquery rows) {
+            return Optional.of(rows.query());
+        } else if (node instanceof Create view && view.kind() == Create.Kind.VIEW) {
+            return Optional.of((Query) view.parts().get(0));
+        }
+        return node instanceof NamedQuery named ? Optional.of(named.query()) : Optional.empty();
+    }
+
+    /** VALUES can't have a LIMIT, and is never merged. */
+    private static boolean selectsRandom(Query query) {
+        return !(query.arms().get(query.arms().size() - 1) instanceof Values)
+                && query.arms().stream()
+                        .flatMap(arm -> arm.children().stream())
+                        .anyMatch(part -> part instanceof Item && Rewriter.isVolatile(part));
+    }
 
     /** Leaves the query as it is if no conversion changes anything. */
     public static void convert(Query query, List<Conversion> conversions, Rewriter out) throws SQLException {

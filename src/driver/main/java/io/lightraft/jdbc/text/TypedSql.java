@@ -141,6 +141,8 @@ public record TypedSql(ParsedSql sql, List<Parameter> parameters) {
                 compared.rewrite(comparison, namesIndex(tree, node));
             } else if (!isRecreated && node instanceof Binary division && dividesDecimal(division, sources)) {
                 edits.add(division, () -> edits.out.replace(division.operatorSpan(), "* 1.0 /"));
+            } else if (!isRecreated && QueryColumns.namedQuery(node).isPresent()) {
+                edits.add(node, () -> QueryColumns.fixRandomValues(node, edits.out));
             }
         }
         if (!isRecreated) {

@@ -276,7 +276,7 @@ final class ValueSources {
         Set<Source> found = new HashSet<>();
         Set<Span> used = new HashSet<>();
         for (Syntax node : tree.root().insideOut(any -> true)) {
-            boolean isAlias = node instanceof Reference reference && names.mayBeAlias(reference);
+            boolean isAlias = node instanceof Reference reference && names.isAlias(reference);
             for (Names.Column column : meantBy(node)) {
                 for (Names.Origin origin : column.origins()) {
                     if (origin instanceof Names.Selected selected

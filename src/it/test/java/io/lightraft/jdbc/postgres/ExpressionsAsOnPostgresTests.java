@@ -80,7 +80,7 @@ class ExpressionsAsOnPostgresTests {
                 NestedStatements statements = new NestedStatements(seed, /* hasFurtherForms= */ false);
                 createTables(statements, postgres, lightraft);
                 for (int i = 0; i < STATEMENTS; i++) {
-                    Generated statement = statements.next();
+                    Generated statement = i % 4 == 0 ? statements.nextGrouped() : statements.next();
                     Answer expected = answer(postgres, statement, Reader.WITH_CLASSES);
                     if (expected instanceof Failure failure) { // it has types of a smaller range
                         softly.assertThat(failure.message())

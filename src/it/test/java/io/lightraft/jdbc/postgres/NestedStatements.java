@@ -72,6 +72,9 @@ final class NestedStatements {
     /** The aliases that the expression which is being written can see. */
     private final List<String> visible = new ArrayList<>();
 
+    /** Whether it can have aggregates of the alias g. */
+    private boolean isGrouped;
+
     NestedStatements(long seed, boolean hasFurtherForms) {
         random = new Random(new Random(seed).nextLong());
         this.hasFurtherForms = hasFurtherForms;
@@ -121,9 +124,24 @@ final class NestedStatements {
                 sql, sql.contains("?") ? List.of(oneOf(List.<Object>of(3, new BigDecimal("1.25"), 0.5))) : List.of());
     }
 
+    /** Returns a query with deep expressions around aggregates. */
+    Generated nextGrouped() {
+        visible.clear();
+        visible.add("x");
+        isGrouped = true;
+        String rows = "SELECT x.id, " + expression(random.nextInt(TYPES.length()), 5) + " AS it FROM a x JOIN "
+                + oneOf(List.of("b", "(SELECT * FROM b WHERE id > 1)")) + " g ON g.id <= x.id GROUP BY x.id"
+                + (random.nextBoolean() ? " HAVING " + expression(TYPES.indexOf('B'), 3) : "");
+        isGrouped = false;
+        return new Generated(
+                random.nextBoolean() ? rows : "SELECT * FROM (" + rows + ") v WHERE it IS NOT NULL", List.of());
+    }
+
     private String expression(int type, int depth) {
         int choice = random.nextInt(10);
-        if (depth <= 0) {
+        if (depth <= 0 && isGrouped && visible.size() == 1 && choice > 4 && type != TYPES.indexOf('B')) {
+            return (type == TYPES.indexOf('M') ? "sum(g." : "max(g.") + NAMES.get(type) + ")";
+        } else if (depth <= 0) {
             return choice < 3 ? oneOf(CONSTANTS.get(type)) : oneOf(visible) + "." + NAMES.get(type);
         } else if (choice == 0) {
             return subquery(type, depth - 1);

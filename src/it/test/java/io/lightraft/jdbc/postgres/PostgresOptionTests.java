@@ -157,7 +157,8 @@ class PostgresOptionTests {
                 "ALTER TABLE t ADD CHECK (%s > 0)",
                 "ALTER TABLE t ADD m int GENERATED ALWAYS AS (%s) STORED",
                 "CREATE INDEX ON t((%s))",
-                "SELECT max(n)%2$s FROM t"
+                "SELECT count(*)%2$s FROM t",
+                "SELECT (max(n) OVER ())%2$s FROM t"
             })
     void castsThatCannotHaveASubqueryNestUpToALimit(String template) {
         db.execute("CREATE TABLE t(n int); INSERT INTO t VALUES(1)");
