@@ -2,9 +2,9 @@ package io.lightraft.jdbc;
 
 import io.lightraft.jdbc.hrana.Column;
 import io.lightraft.jdbc.keys.TableKey;
+import io.lightraft.jdbc.syntax.SqlScanner;
 import io.lightraft.jdbc.text.Insert;
 import io.lightraft.jdbc.text.ParsedSql;
-import io.lightraft.jdbc.text.SqlScanner;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;

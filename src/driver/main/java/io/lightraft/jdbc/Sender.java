@@ -14,9 +14,9 @@ import io.lightraft.jdbc.resend.ResendPolicy;
 import io.lightraft.jdbc.resend.ResendPolicy.Decision;
 import io.lightraft.jdbc.resend.Result;
 import io.lightraft.jdbc.resend.Risk;
+import io.lightraft.jdbc.syntax.SqlScanner;
 import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.text.Searches;
-import io.lightraft.jdbc.text.SqlScanner;
 import io.lightraft.jdbc.transaction.ThreadTransactions;
 import io.lightraft.jdbc.url.ConnectionUrl;
 import io.lightraft.jdbc.url.Property;
@@ -182,7 +182,7 @@ final class Sender {
         if (!ParsedSql.of(sql).kind().isWriteOrLock() || !words.next() || !words.next()) {
             return step;
         }
-        int second = words.end() - words.text().length();
+        int second = words.start();
         String comment = " /*lock_timeout " + call.lockTimeoutMillis() + "*/ ";
         return new Step(step.when(), sql.substring(0, second) + comment + sql.substring(second), step.values());
     }

@@ -1,8 +1,8 @@
 package io.lightraft.jdbc.hibernate;
 
 import io.lightraft.jdbc.postgres.Compatibility;
+import io.lightraft.jdbc.syntax.SqlScanner;
 import io.lightraft.jdbc.text.ColumnDefaults;
-import io.lightraft.jdbc.text.SqlScanner;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.Arrays;

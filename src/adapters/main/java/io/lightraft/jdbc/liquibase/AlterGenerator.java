@@ -4,8 +4,8 @@ import static io.lightraft.jdbc.text.SqlNames.quote;
 
 import io.lightraft.jdbc.keys.RebuildScript;
 import io.lightraft.jdbc.postgres.SqliteAlterTable;
+import io.lightraft.jdbc.syntax.SqlScanner;
 import io.lightraft.jdbc.text.CreateTable;
-import io.lightraft.jdbc.text.SqlScanner;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;

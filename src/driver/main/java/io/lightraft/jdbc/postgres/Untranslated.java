@@ -63,7 +63,7 @@ public final class Untranslated {
             Construct.call("UNNEST|ARRAY_AGG|JSONB_[A-Z_]+", "Use SQLite's JSON functions, such as json_each."),
             Construct.call("MD5|CRYPT|DIGEST", "Compute the hash beforehand, or use sha256."),
             // These come last, because they are translated in a CHECK.
-            new Construct("SIMILAR TO|~", "Write REGEXP."),
+            new Construct("SIMILAR TO|!?~\\*?", "Write REGEXP."),
             new Construct("(=|<>|!=) (ANY|ALL) \\(", "Write IN or NOT IN, with json_each for an array."));
 
     private Untranslated() {}

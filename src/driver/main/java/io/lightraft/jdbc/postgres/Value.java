@@ -2,7 +2,7 @@ package io.lightraft.jdbc.postgres;
 
 import io.lightraft.jdbc.syntax.Fragment;
 import io.lightraft.jdbc.syntax.Fragment.Traits;
-import io.lightraft.jdbc.text.SqlScanner;
+import io.lightraft.jdbc.syntax.SqlScanner;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -22,7 +22,7 @@ record Value(Fragment fragment, DataType type) {
     /** Returns the text, if the expression is nothing but a text literal. */
     Optional<String> text() {
         SqlScanner scanner = new SqlScanner(sql());
-        boolean isText = scanner.next() && scanner.first() == '\'' && scanner.end() == sql().length();
+        boolean isText = scanner.next() && scanner.kind() == SqlScanner.Kind.TEXT && scanner.end() == sql().length();
         return isText ? Optional.of(scanner.name()) : Optional.empty();
     }
 

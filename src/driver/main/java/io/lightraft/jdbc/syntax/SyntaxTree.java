@@ -36,8 +36,7 @@ public record SyntaxTree(String sql, Syntax root, List<Parameter> parameters, Li
     }
 
     private static Optional<SyntaxTree> parse(String sql, Dialect dialect, boolean isDefinition) throws SQLException {
-        Lexer lexer = new Lexer(sql, dialect);
-        TokenReader in = new TokenReader(lexer.tokens);
+        TokenReader in = new TokenReader(sql, dialect);
         StatementParser parser = new StatementParser(sql, in, dialect);
         try {
             Syntax root = isDefinition ? parser.definition() : parser.statement();

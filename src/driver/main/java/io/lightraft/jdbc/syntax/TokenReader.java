@@ -1,7 +1,6 @@
 package io.lightraft.jdbc.syntax;
 
-import io.lightraft.jdbc.syntax.Lexer.Kind;
-import io.lightraft.jdbc.syntax.Lexer.Token;
+import io.lightraft.jdbc.syntax.SqlScanner.Kind;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +9,12 @@ import java.util.Set;
 
 /** The parser's position in the tokens, and the rules for names and lists. */
 final class TokenReader {
+
+    /**
+     * @param word a word in upper case, or a symbol; otherwise ""
+     * @param text without its quotes
+     */
+    record Token(Kind kind, String word, String text, Span span) {}
 
     /** A rule of the grammar. */
     interface Rule<T> {
@@ -32,13 +37,20 @@ final class TokenReader {
     /** Names in PostgreSQL, and keywords in SQLite. */
     private static final Set<String> ONLY_SQLITE_RESERVES = Set.of("INDEX", "TRANSACTION", "COMMIT");
 
-    private final List<Token> tokens;
+    private final List<Token> tokens = new ArrayList<>();
     final List<Span> reservedNames = new ArrayList<>();
     private final Nesting nesting = new Nesting();
     private int at;
 
-    TokenReader(List<Token> tokens) {
-        this.tokens = tokens;
+    TokenReader(String sql, Dialect dialect) {
+        SqlScanner scanner = new SqlScanner(sql, dialect, 0);
+        do {
+            scanner.next();
+            Kind kind = scanner.kind();
+            String text = scanner.name();
+            String word = kind == Kind.WORD ? Name.key(text) : kind == Kind.SYMBOL ? text : "";
+            tokens.add(new Token(kind, word, text, new Span(scanner.start(), scanner.end())));
+        } while (scanner.kind() != Kind.END);
     }
 
     Token peek(int ahead) {

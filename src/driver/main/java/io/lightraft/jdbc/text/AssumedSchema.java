@@ -1,5 +1,6 @@
 package io.lightraft.jdbc.text;
 
+import io.lightraft.jdbc.syntax.SqlScanner;
 import io.lightraft.jdbc.value.UuidForm;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

@@ -51,8 +51,7 @@ final class CastWarnings {
 
     private static String withoutLiterals(Tokens tokens) {
         for (int i = 0; i < tokens.size(); i++) {
-            char first = tokens.word(i).charAt(0);
-            if (first == '\'' || Character.isDigit(first) || tokens.parameter(i) > 0) {
+            if (tokens.word(i).matches("(?s)(X?'|\\.?\\d).*") || tokens.parameter(i) > 0) {
                 tokens.replace(i, "?");
             }
         }

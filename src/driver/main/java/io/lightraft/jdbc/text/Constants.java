@@ -7,6 +7,7 @@ import io.lightraft.jdbc.syntax.Expression.Literal;
 import io.lightraft.jdbc.syntax.Expression.Parameter;
 import io.lightraft.jdbc.syntax.ParameterNumbers;
 import io.lightraft.jdbc.syntax.Span;
+import io.lightraft.jdbc.syntax.SqlScanner;
 import io.lightraft.jdbc.syntax.SyntaxTree;
 import io.lightraft.jdbc.text.ValueSources.Constant;
 import io.lightraft.jdbc.text.ValueSources.Source;
@@ -152,7 +153,7 @@ final class Constants {
         StringBuilder sql = new StringBuilder();
         int copied = 0;
         for (SqlScanner scanner = new SqlScanner(text); !uses.isEmpty() && scanner.next(); ) {
-            int number = scanner.isParameter() ? written.add(scanner.text()) : 0;
+            int number = scanner.kind() == SqlScanner.Kind.PARAMETER ? written.add(scanner.text()) : 0;
             if (number == 0 || number > uses.size()) {
                 continue;
             }
@@ -161,7 +162,7 @@ final class Constants {
                 Use use = uses.get(number - 1);
                 parameters.add(new TypedSql.Parameter(use.given, parameters.size(), use.target));
             }
-            sql.append(text, copied, scanner.end() - scanner.text().length());
+            sql.append(text, copied, scanner.start());
             sql.append(isFirst ? "?" : "?" + renumbered.get(number));
             copied = scanner.end();
         }

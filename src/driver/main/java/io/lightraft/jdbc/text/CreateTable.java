@@ -1,5 +1,6 @@
 package io.lightraft.jdbc.text;
 
+import io.lightraft.jdbc.syntax.SqlScanner;
 import io.lightraft.jdbc.text.Tokens.Range;
 import java.util.ArrayList;
 import java.util.List;

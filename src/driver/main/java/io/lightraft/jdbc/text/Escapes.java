@@ -1,6 +1,7 @@
 package io.lightraft.jdbc.text;
 
 import io.lightraft.jdbc.base.Unsupported;
+import io.lightraft.jdbc.syntax.SqlScanner;
 import io.lightraft.jdbc.text.Tokens.Range;
 import io.lightraft.jdbc.value.DateTimes;
 import io.lightraft.jdbc.value.TypeMode;

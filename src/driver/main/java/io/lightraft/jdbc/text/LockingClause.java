@@ -1,5 +1,7 @@
 package io.lightraft.jdbc.text;
 
+import io.lightraft.jdbc.syntax.Dialect;
+import io.lightraft.jdbc.syntax.SqlScanner;
 import java.util.List;
 import java.util.Set;
 
@@ -81,14 +83,16 @@ public final class LockingClause {
 
     /** Returns the tokens that may be a clause, and the next one. Those of a whole long text could fill the heap. */
     private static Tokens tokensAfterFor(String sql, int start) {
-        SqlScanner scanner = new SqlScanner(sql, start);
+        SqlScanner scanner = new SqlScanner(sql, Dialect.SQLITE, start);
         boolean goesOn = scanner.next()
                 && STRENGTHS.stream().anyMatch(words -> words.get(0).equals(scanner.word()));
         while (goesOn) {
             String word = scanner.word();
             boolean nameFollows = word.equals("OF") || word.equals(",") || word.equals(".");
             goesOn = scanner.next()
-                    && (nameFollows || CLAUSE_WORDS.contains(scanner.word()) || Character.isDigit(scanner.first()));
+                    && (nameFollows
+                            || CLAUSE_WORDS.contains(scanner.word())
+                            || scanner.kind() == SqlScanner.Kind.NUMBER);
         }
         return new Tokens(sql.substring(start, scanner.end()));
     }
@@ -112,9 +116,7 @@ public final class LockingClause {
         }
         at = Math.max(skip(tokens, at, List.of("NOWAIT")), skip(tokens, at, List.of("SKIP", "LOCKED")));
         if (tokens.is(at, "WAIT")) {
-            do {
-                at++;
-            } while (tokens.word(at).matches("\\d+|\\."));
+            at += tokens.word(at + 1).matches("[\\d.]+") ? 2 : 1;
         }
         return at == tokens.size() || tokens.is(at, ";", ")", "LIMIT", "FOR") ? at : NO_CLAUSE;
     }

@@ -3,6 +3,7 @@ package io.lightraft.jdbc.text;
 import io.lightraft.jdbc.syntax.Dialect;
 import io.lightraft.jdbc.syntax.Names;
 import io.lightraft.jdbc.syntax.ParameterNumbers;
+import io.lightraft.jdbc.syntax.SqlScanner;
 import io.lightraft.jdbc.syntax.SyntaxTree;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -123,7 +124,7 @@ public final class ParsedSql {
         ParameterNumbers numbers = new ParameterNumbers();
         SqlScanner scanner = new SqlScanner(text);
         while (scanner.next()) {
-            if (scanner.isParameter()) {
+            if (scanner.kind() == SqlScanner.Kind.PARAMETER) {
                 numbers.add(scanner.text());
             }
         }

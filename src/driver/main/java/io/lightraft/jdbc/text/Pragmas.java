@@ -1,5 +1,6 @@
 package io.lightraft.jdbc.text;
 
+import io.lightraft.jdbc.syntax.SqlScanner;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;

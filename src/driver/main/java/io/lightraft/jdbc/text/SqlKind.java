@@ -1,5 +1,7 @@
 package io.lightraft.jdbc.text;
 
+import io.lightraft.jdbc.syntax.SqlScanner;
+
 /** The kind of a statement, judged by its first word. Anything that is not certainly a read counts as a write. */
 public enum SqlKind {
     /** Changes nothing, so it is safe to send twice. */

@@ -1,5 +1,6 @@
 package io.lightraft.jdbc.text;
 
+import io.lightraft.jdbc.syntax.Name;
 import io.lightraft.jdbc.value.Values;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
@@ -26,11 +27,7 @@ public final class SqlNames {
     }
 
     public static String upper(String name) {
-        char[] letters = name.toCharArray();
-        for (int i = 0; i < letters.length; i++) {
-            letters[i] = upper(letters[i]);
-        }
-        return new String(letters);
+        return Name.key(name);
     }
 
     private static char upper(char letter) {

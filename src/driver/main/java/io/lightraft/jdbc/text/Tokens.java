@@ -1,6 +1,7 @@
 package io.lightraft.jdbc.text;
 
 import io.lightraft.jdbc.syntax.ParameterNumbers;
+import io.lightraft.jdbc.syntax.SqlScanner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,8 +13,6 @@ import java.util.Set;
  */
 public final class Tokens {
 
-    private static final Set<String> LONG_OPERATORS =
-            Set.of("<=", ">=", "<>", "!=", "==", "<<", ">>", "||", "->", "->>");
     private static final Map<String, String> CLOSERS = Map.of("(", ")", "{", "}", "CASE", "END");
 
     /** The keywords that an operand must follow. */
@@ -49,28 +48,19 @@ public final class Tokens {
         SqlScanner scanner = new SqlScanner(sql);
         int open = -1;
         while (scanner.next()) {
-            Token last = get(size() - 1);
-            String text = scanner.text();
-            String space = sql.substring(last.end, scanner.end() - text.length());
-            // The scanner returns an operator one character at a time.
-            if (space.isEmpty() && text.length() == 1 && LONG_OPERATORS.contains(last.word + text)) {
-                last.word += text;
-                last.output = last.word;
-                last.end++;
-                continue;
-            }
-            open = add(newToken(scanner, text, space), open);
+            open = add(newToken(scanner), open);
         }
     }
 
-    private Token newToken(SqlScanner scanner, String text, String spaceBefore) {
+    private Token newToken(SqlScanner scanner) {
+        String text = scanner.text();
         Token token = new Token();
         token.word = scanner.word();
         token.name = scanner.name();
-        token.spaceBefore = spaceBefore;
-        token.start = scanner.end() - text.length();
+        token.spaceBefore = sql.substring(end(size() - 1), scanner.start());
+        token.start = scanner.start();
         token.end = scanner.end();
-        token.parameter = scanner.isParameter() ? parameters.add(text) : 0;
+        token.parameter = scanner.kind() == SqlScanner.Kind.PARAMETER ? parameters.add(text) : 0;
         token.output = token.parameter == 0 ? text : "?" + token.parameter;
         return token;
     }
@@ -115,14 +105,10 @@ public final class Tokens {
     /** Whether an operand may end with this token, so that the next one doesn't continue it. */
     private boolean endsOperand(int index) {
         String word = word(index);
-        if (word.equals(".")) {
-            return isDigits(index - 1);
-        }
-        return !word.isEmpty() && "(,;=<>!+-*/%|&~{".indexOf(word.charAt(0)) < 0 && !BEFORE_OPERAND.contains(word);
-    }
-
-    private boolean isDigits(int index) {
-        return !word(index).isEmpty() && Character.isDigit(word(index).charAt(0));
+        return !word.isEmpty()
+                && !word.equals(".")
+                && "(,;=<>!+-*/%|&~{".indexOf(word.charAt(0)) < 0
+                && !BEFORE_OPERAND.contains(word);
     }
 
     /** Returns the token without its quotes. */

@@ -1,6 +1,6 @@
 package io.lightraft.jdbc.transaction;
 
-import io.lightraft.jdbc.text.SqlScanner;
+import io.lightraft.jdbc.syntax.SqlScanner;
 
 /** What follows BEGIN, which decides when a transaction takes the write lock. */
 public enum BeginMode {
