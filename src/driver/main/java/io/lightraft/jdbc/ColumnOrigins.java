@@ -18,7 +18,7 @@ final class ColumnOrigins {
 
     /** See {@link Origin#computedType}. */
     interface ResultTypes {
-        List<DeclaredType> of(String query) throws SQLException;
+        List<DeclaredType> of(String query, List<@Nullable Object> values) throws SQLException;
     }
 
     private static final int MAX_QUERIES = 100;
@@ -34,8 +34,8 @@ final class ColumnOrigins {
         this.tables = tables;
     }
 
-    /** @param written the query as the program gave it */
-    Origin of(String query, String written) {
+    /** @param written the query as the program gave it, with these values */
+    Origin of(String query, String written, List<@Nullable Object> values) {
         return new Origin() {
             private @Nullable List<DeclaredType> types;
 
@@ -50,7 +50,7 @@ final class ColumnOrigins {
             @Override
             public DeclaredType computedType(int column, int columns) throws SQLException {
                 if (types == null) {
-                    types = resultTypes.of(written);
+                    types = resultTypes.of(written, values);
                 }
                 // A star for a function's columns may have hidden the positions.
                 return types.size() == columns ? types.get(column - 1) : DeclaredType.of(null);

@@ -116,8 +116,8 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
         return session.tableKeys.get(table, queries(call));
     }
 
-    private List<DeclaredType> resultTypes(String query) throws SQLException {
-        return compatibility.isPresent() ? compatibility.get().resultTypes(query, this::query) : List.of();
+    private List<DeclaredType> resultTypes(String query, List<@Nullable Object> values) throws SQLException {
+        return compatibility.isPresent() ? compatibility.get().resultTypes(query, values, this::query) : List.of();
     }
 
     /** Returns a program's text with the quotes and comments that SQLite has. */
@@ -131,12 +131,13 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     }
 
     /** Returns a program's statement in SQLite's SQL. */
-    ParsedSql inSqlite(ParsedSql sql, List<Argument> arguments, TableKeys.Query query) throws SQLException {
+    Compatibility.Translated inSqlite(ParsedSql sql, List<Argument> arguments, TableKeys.Query query)
+            throws SQLException {
         return compatibility.isPresent()
                 ? compatibility
                         .get()
                         .rewrite(sql, number -> arguments.get(number - 1).given(), query)
-                : sql;
+                : new Compatibility.Translated(sql);
     }
 
     /** Runs the driver's own queries as part of a call. */

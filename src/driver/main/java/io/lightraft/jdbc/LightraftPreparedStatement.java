@@ -4,6 +4,7 @@ import io.lightraft.jdbc.base.Unsupported;
 import io.lightraft.jdbc.hrana.Column;
 import io.lightraft.jdbc.metadata.ColumnsMetaData;
 import io.lightraft.jdbc.metadata.ParametersMetaData;
+import io.lightraft.jdbc.postgres.Compatibility.Translated;
 import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.value.DecimalScales;
 import io.lightraft.jdbc.value.DeclaredType;
@@ -71,13 +72,21 @@ final class LightraftPreparedStatement extends LightraftStatement implements Pre
             given.add(argument);
         }
         // Without parameters it may be a script, whose statements are rewritten when they run.
-        ParsedSql rewritten = given.isEmpty() ? sql : connection.inSqlite(sql, given, this::querySchema);
-        return connection.forms.bind(rewritten, given, this::querySchema);
+        Translated translated =
+                given.isEmpty() ? new Translated(sql) : connection.inSqlite(sql, given, this::querySchema);
+        for (Map.Entry<Integer, Object> cast : translated.castValues().entrySet()) {
+            given.set(cast.getKey() - 1, Argument.of(cast.getValue(), connection.dateTimes(), null));
+        }
+        return connection.forms.bind(translated.sql(), given, this::querySchema);
     }
 
     @Override
-    String written(BoundStatement statement) {
-        return sql.text();
+    ColumnsMetaData.Origin origin(String sent, BoundStatement statement) {
+        List<@Nullable Object> values = new ArrayList<>(arguments.length);
+        for (Argument argument : arguments) {
+            values.add(argument == null ? null : argument.given());
+        }
+        return connection.origins.of(sent, sql.text(), values);
     }
 
     private List<@Nullable Object[]> querySchema(String query, Object... values) throws SQLException {
@@ -155,7 +164,10 @@ final class LightraftPreparedStatement extends LightraftStatement implements Pre
         return columns.isEmpty()
                 ? null
                 : new ColumnsMetaData(
-                        columns, connection.origins.of(sql.text(), sql.text()), column -> null, connection.dateTimes());
+                        columns,
+                        connection.origins.of(sql.text(), sql.text(), List.of()),
+                        column -> null,
+                        connection.dateTimes());
     }
 
     private void set(int parameter, @Nullable Object value) throws SQLException {

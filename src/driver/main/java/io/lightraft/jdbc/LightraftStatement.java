@@ -3,6 +3,7 @@ package io.lightraft.jdbc;
 import io.lightraft.jdbc.GeneratedKeys.Executed;
 import io.lightraft.jdbc.base.PlainStatement;
 import io.lightraft.jdbc.hrana.Call;
+import io.lightraft.jdbc.metadata.ColumnsMetaData;
 import io.lightraft.jdbc.metadata.ColumnsMetaData.Origin;
 import io.lightraft.jdbc.postgres.Refusal;
 import io.lightraft.jdbc.postgres.Untranslated;
@@ -119,13 +120,13 @@ class LightraftStatement extends PlainStatement {
             updateCount = changedRows;
             return false;
         }
-        result = resultSet(rows, connection.origins.of(ran.sql().text(), written(statement)));
+        result = resultSet(rows, origin(ran.sql().text(), statement));
         return true;
     }
 
-    /** Returns the text of a statement as the program gave it. */
-    String written(BoundStatement statement) {
-        return statement.sql();
+    /** Returns where the columns of a statement come from, which was sent with this text. */
+    ColumnsMetaData.Origin origin(String sent, BoundStatement statement) {
+        return connection.origins.of(sent, statement.sql(), List.of());
     }
 
     private boolean runSeveral(List<String> statements) throws SQLException {

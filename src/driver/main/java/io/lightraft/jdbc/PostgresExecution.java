@@ -82,6 +82,7 @@ final class PostgresExecution implements Runner {
         return statement.values().isEmpty()
                 ? statement.withSql(compatibility
                         .rewrite(statement.parsed(), number -> null, steps)
+                        .sql()
                         .text())
                 : statement;
     }

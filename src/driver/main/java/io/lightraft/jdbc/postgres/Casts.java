@@ -10,6 +10,7 @@ import io.lightraft.jdbc.value.Decimals;
 import io.lightraft.jdbc.value.DeclaredType;
 import io.lightraft.jdbc.value.UuidForm;
 import java.sql.SQLException;
+import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -71,7 +72,7 @@ final class Casts {
         } else if (value.isNull() || (from.kind() == to.kind() && !to.is(Kind.DECIMAL))) {
             return value.sql();
         } else if (value.isParameter() && to.is(Kind.TIME, Kind.TIMESTAMP, Kind.UUID)) {
-            return value.sql(); // the driver writes it in that form
+            return value.sql(); // see castValue
         }
         boolean isText = from.is(Kind.TEXT, Kind.JSON, Kind.UNKNOWN);
         if (to.is(Kind.TEXT)) {
@@ -88,6 +89,21 @@ final class Casts {
             return "(" + value.operand() + " || " + quoted(MIDNIGHT) + ")";
         }
         throw unsupported(value, to);
+    }
+
+    /** Returns what a text stands for, if it is given to a parameter that {@link #convert} has left as it is. */
+    Optional<Object> castValue(String text, DataType to) {
+        return switch (to.kind()) {
+            case UUID -> UuidForm.parse(text).map(Object::toString);
+            case TIME -> dateTimes.timeForm(text);
+            case TIMESTAMP ->
+                dateTimes
+                        .timestampForm(text)
+                        .map(Object::toString)
+                        .filter(stored -> Character.isDigit(stored.charAt(0))) // not an infinity
+                        .map(stored -> LocalDateTime.parse(stored.replace(' ', 'T')));
+            default -> Optional.empty();
+        };
     }
 
     private static Refusal unsupported(Value value, DataType to) {

@@ -12,7 +12,9 @@ import io.lightraft.jdbc.syntax.Span;
 import io.lightraft.jdbc.syntax.Syntax;
 import io.lightraft.jdbc.syntax.Syntax.Delete;
 import io.lightraft.jdbc.syntax.Syntax.Derived;
+import io.lightraft.jdbc.syntax.Syntax.From;
 import io.lightraft.jdbc.syntax.Syntax.Item;
+import io.lightraft.jdbc.syntax.Syntax.Join;
 import io.lightraft.jdbc.syntax.Syntax.Query;
 import io.lightraft.jdbc.syntax.Syntax.Select;
 import io.lightraft.jdbc.syntax.Syntax.Table;
@@ -42,6 +44,8 @@ final class Clauses {
             labelColumns(select);
         } else if (node instanceof Query query) {
             groupArms(query);
+        } else if (node instanceof From from) {
+            groupOuterJoins(from.joins());
         } else if (node instanceof Derived derived
                 && !derived.columns().isEmpty()
                 && derived.rows() instanceof Subquery) {
@@ -99,6 +103,22 @@ final class Clauses {
                     out.replace(run, "SELECT * FROM (" + out.sql(run) + ") WHERE TRUE");
                 }
                 first = last + 1;
+            }
+        }
+    }
+
+    /** SQLite joins at a comma in its turn, and PostgreSQL last. That matters to a join that keeps its right side. */
+    private void groupOuterJoins(List<Join> joins) throws SQLException {
+        int last = joins.size() - 1;
+        for (int first = last; first > 0; first--) {
+            if (joins.get(first).words().contains(",")) {
+                if (joins.subList(first, last + 1).stream()
+                        .anyMatch(join ->
+                                join.words().contains("RIGHT") || join.words().contains("FULL"))) {
+                    Span run = joins.get(first).span().through(joins.get(last).span());
+                    out.replace(run, "(" + out.sql(run) + ")");
+                }
+                last = first - 1;
             }
         }
     }

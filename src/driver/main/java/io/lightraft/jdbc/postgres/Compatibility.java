@@ -60,8 +60,19 @@ public final class Compatibility {
     /** In a CREATE UNIQUE INDEX, this comment lets ALTER TABLE … DROP CONSTRAINT drop the index. */
     public static final String UNIQUE_CONSTRAINT = "/* unique constraint */";
 
-    /** See {@link DataStatement#typedParameters}. */
-    private record Rewritten(ParsedSql sql, Set<Integer> typedParameters) {}
+    /**
+     * A statement in SQLite's SQL.
+     *
+     * @param castValues what is sent in the place of the program's values, by the parameter's number
+     */
+    public record Translated(ParsedSql sql, Map<Integer, Object> castValues) {
+        public Translated(ParsedSql sql) {
+            this(sql, Map.of());
+        }
+    }
+
+    /** See the fields of {@link DataStatement}. */
+    private record Rewritten(ParsedSql sql, Set<Integer> typedParameters, Map<Integer, DataType> castParameters) {}
 
     /** What a {@link Rewritten} depends on, besides the schema. */
     private record Rewriting(String sql, DataStatement.Settings settings) implements TableKeys.Derivation<Rewritten> {
@@ -69,6 +80,7 @@ public final class Compatibility {
         @Override
         public Rewritten from(TableColumn.Catalog catalog) throws SQLException {
             Set<Integer> typedParameters = new HashSet<>();
+            Map<Integer, DataType> castParameters = new HashMap<>();
             try {
                 String rewritten = Catalogs.around(Setval.selfContained(sql), query -> {
                     Optional<SyntaxTree> tree = Expressions.parse(query, /* isDefinition= */ false);
@@ -78,9 +90,10 @@ public final class Compatibility {
                     DataStatement statement = new DataStatement(tree.get(), catalog, settings);
                     String translated = statement.rewrite();
                     typedParameters.addAll(statement.typedParameters);
+                    castParameters.putAll(statement.castParameters);
                     return translated;
                 });
-                return new Rewritten(ParsedSql.of(rewritten), Set.copyOf(typedParameters));
+                return new Rewritten(ParsedSql.of(rewritten), Set.copyOf(typedParameters), Map.copyOf(castParameters));
             } catch (Refusal refusal) {
                 throw refusal.within(sql);
             }
@@ -139,21 +152,29 @@ public final class Compatibility {
      *
      * @param values gives the program's value for the number of a parameter
      */
-    public ParsedSql rewrite(ParsedSql sql, IntFunction<@Nullable Object> values, TableKeys.Query query)
+    public Translated rewrite(ParsedSql sql, IntFunction<@Nullable Object> values, TableKeys.Query query)
             throws SQLException {
         TemporaryCopy copy = TemporaryCopy.of(sql).orElse(null);
         if (copy != null) {
-            return ParsedSql.of(copy.head()
-                    + rewrite(ParsedSql.of(copy.query()), values, query).text());
+            Translated rows = rewrite(ParsedSql.of(copy.query()), values, query);
+            return new Translated(ParsedSql.of(copy.head() + rows.sql.text()), rows.castValues);
         } else if (!sql.isDataStatement()) {
-            return sql;
+            return new Translated(sql);
         }
         Rewritten usual = cache.derive(rewriting(sql.text(), Map.of()), query);
         Map<Integer, DataType> parameterTypes = new HashMap<>();
         for (int number : usual.typedParameters) {
             DataType.ofValue(values.apply(number)).ifPresent(type -> parameterTypes.put(number, type));
         }
-        return parameterTypes.isEmpty() ? usual.sql : cache.derive(rewriting(sql.text(), parameterTypes), query).sql;
+        Map<Integer, Object> castValues = new HashMap<>();
+        usual.castParameters.forEach((number, type) -> {
+            if (values.apply(number) instanceof String text) {
+                new Casts(dateTimes).castValue(text, type).ifPresent(value -> castValues.put(number, value));
+            }
+        });
+        return new Translated(
+                parameterTypes.isEmpty() ? usual.sql : cache.derive(rewriting(sql.text(), parameterTypes), query).sql,
+                castValues);
     }
 
     /** Runs the calls of sequences in a statement that has been rewritten, and puts their results in their places. */
@@ -228,7 +249,13 @@ public final class Compatibility {
     }
 
     /** Returns the types that PostgreSQL gives to the columns of a program's query. */
-    public List<DeclaredType> resultTypes(String query, TableKeys.Query lookups) throws SQLException {
-        return cache.derive(new ResultTypes(query), lookups);
+    public List<DeclaredType> resultTypes(String query, List<@Nullable Object> values, TableKeys.Query lookups)
+            throws SQLException {
+        Map<Integer, DataType> parameterTypes = new HashMap<>();
+        for (int i = 0; i < values.size(); i++) {
+            int number = i + 1;
+            DataType.ofValue(values.get(i)).ifPresent(type -> parameterTypes.put(number, type));
+        }
+        return cache.derive(new ResultTypes(query, parameterTypes), lookups);
     }
 }

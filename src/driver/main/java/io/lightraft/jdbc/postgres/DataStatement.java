@@ -6,6 +6,7 @@ import io.lightraft.jdbc.syntax.Dialect;
 import io.lightraft.jdbc.syntax.Expression;
 import io.lightraft.jdbc.syntax.Expression.Binary;
 import io.lightraft.jdbc.syntax.Expression.Call;
+import io.lightraft.jdbc.syntax.Expression.Case;
 import io.lightraft.jdbc.syntax.Expression.Cast;
 import io.lightraft.jdbc.syntax.Expression.Literal;
 import io.lightraft.jdbc.syntax.Expression.Parameter;
@@ -30,6 +31,7 @@ import io.lightraft.jdbc.value.DateTimes;
 import java.sql.SQLException;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -59,8 +61,11 @@ final class DataStatement implements Expressions.Context {
     private final Expressions expressions;
     private final Rewriter out;
 
-    /** The parameters that are added, or are within values that become integers. The SQL depends on the types of only these. */
+    /** The parameters on whose types the SQL depends: in sums, beside dates, and in values that become integers. */
     final Set<Integer> typedParameters = new HashSet<>();
+
+    /** The types to which parameters are cast, by their numbers. */
+    final Map<Integer, DataType> castParameters = new HashMap<>();
 
     /** The calls that have been rewritten, with the names of their sequences. */
     private final IdentityHashMap<Call, String> sequenceCalls = new IdentityHashMap<>();
@@ -106,14 +111,19 @@ final class DataStatement implements Expressions.Context {
             clauses.respell(node);
             if (node instanceof Cast cast && DataType.of(cast.type()).is(Kind.INTEGER)) {
                 noteIntegerParameters(cast);
+            } else if (node instanceof Cast cast
+                    && cast.value().bare() instanceof Parameter parameter
+                    && tree.source(parameter).equals("?")) { // a numbered one may have other uses
+                castParameters.put(parameter.number(), types.of(cast));
             } else if (node instanceof Binary sum
                     && "+-".contains(sum.operator())
-                    && types.of(sum).is(Kind.UNKNOWN)) {
-                for (Expression term : List.of(sum.left(), sum.right())) {
-                    if (term.bare() instanceof Parameter parameter) {
-                        typedParameters.add(parameter.number());
-                    }
-                }
+                    && types.of(sum).is(Kind.UNKNOWN, Kind.DATE)) {
+                noteParameters(List.of(sum.left(), sum.right()));
+            } else if (node instanceof Call call
+                    && types.oneOf(call.choices()).type().is(Kind.DATE)) {
+                noteParameters(call.choices());
+            } else if (node instanceof Case choice && types.of(choice).is(Kind.DATE)) {
+                noteParameters(choice.results());
             } else if (node instanceof Item item
                     && datesAmongTimestamps.contains(item.value().span())) {
                 widen(item);
@@ -207,6 +217,15 @@ final class DataStatement implements Expressions.Context {
             }
         }
         return false;
+    }
+
+    /** Notes the parameters that are the reason why the type of a value is unknown. */
+    private void noteParameters(List<Expression> values) throws SQLException {
+        for (Expression value : values) {
+            if (!(value.bare() instanceof Binary) && types.of(value).is(Kind.UNKNOWN)) {
+                value.all(Parameter.class).forEach(parameter -> typedParameters.add(parameter.number()));
+            }
+        }
     }
 
     private void noteIntegerParameters(Syntax value) {

@@ -8,6 +8,8 @@ import io.lightraft.jdbc.value.Decimals;
 import io.lightraft.jdbc.value.DeclaredType;
 import java.math.BigDecimal;
 import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.OffsetTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -118,6 +120,8 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
             return Optional.of(DOUBLE);
         } else if (value instanceof LocalDate || value instanceof java.sql.Date) {
             return Optional.of(DATE);
+        } else if (value instanceof LocalTime || value instanceof OffsetTime || value instanceof java.sql.Time) {
+            return Optional.of(TIME);
         }
         return DateTimes.isDateOrTime(value) ? Optional.of(TIMESTAMP) : Optional.empty();
     }

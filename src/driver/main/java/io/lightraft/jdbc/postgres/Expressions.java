@@ -34,6 +34,7 @@ import io.lightraft.jdbc.text.DecimalSql;
 import io.lightraft.jdbc.text.QueryColumns;
 import io.lightraft.jdbc.text.TimeSql;
 import io.lightraft.jdbc.value.Decimals;
+import io.lightraft.jdbc.value.UuidForm;
 import java.sql.SQLException;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -257,13 +258,19 @@ final class Expressions {
                 || (right.is(Kind.JSON) && mayBeJson(operation.left()))) {
             throw refusal(operation, "Use SQLite's JSON functions, such as json_patch and json_insert.");
         }
+        DataType type = types.of(operation);
         for (Expression part : List.of(operation.left(), operation.right())) {
-            if (!types.of(part).is(Kind.TEXT, Kind.UNKNOWN)) {
-                out.replace(part, casts.assign(value(part), DataType.TEXT));
+            if (types.of(part).is(Kind.BYTES)) {
+                out.replace(part, casts.convert(value(part), type));
+            } else if (type.is(Kind.BYTES) || !types.of(part).is(Kind.TEXT, Kind.UNKNOWN)) {
+                out.replace(part, casts.assign(value(part), type));
             }
         }
         group(operation.left(), "||");
         group(operation.right(), "||", false);
+        if (type.is(Kind.BYTES)) {
+            out.wrap(operation, "CAST(", " AS BLOB)");
+        }
     }
 
     private boolean mayBeJson(Expression value) throws SQLException {
@@ -296,7 +303,7 @@ final class Expressions {
             if (type.isTemporal()) {
                 requireIsoTexts(sides, type);
             }
-            if (type.is(Kind.BOOLEAN, Kind.ARRAY) || (isDefinition && !type.isNumber())) {
+            if (type.is(Kind.BOOLEAN, Kind.ARRAY, Kind.BYTES) || (isDefinition && !type.isNumber())) {
                 convertConstantsAndDates(sides, type);
             } else if (type.isNumber() && (isDefinition || !context.mayBeIndexed(whole))) {
                 unquoteNumbers(sides);
@@ -342,7 +349,11 @@ final class Expressions {
     private void convertConstantsAndDates(List<Expression> sides, DataType type) throws SQLException {
         for (Expression side : sides) {
             Value value = value(side);
-            if (value.text().isPresent() || value.type().is(Kind.DATE)) {
+            // types=declared finds a UUID that a column holds as 16 bytes.
+            boolean isUuid = !isDefinition
+                    && type.is(Kind.BYTES)
+                    && value.text().filter(UuidForm::isText).isPresent();
+            if ((value.text().isPresent() && !isUuid) || value.type().is(Kind.DATE)) {
                 out.replace(side, casts.convert(value, type));
             }
         }
@@ -485,7 +496,7 @@ final class Expressions {
                         && Decimals.parse(text.value().strip()).isEmpty());
     }
 
-    /** SQLite's {@code %} cuts off the fractions. */
+    /** SQLite's {@code %} cuts off the fractions, and its {@code mod} computes with floats. */
     private void remainder(Binary operation) throws SQLException {
         OptionalInt places = types.typed(operation).places();
         String left = value(operation.left()).operand();
@@ -496,6 +507,10 @@ final class Expressions {
             out.replace(
                     operation,
                     "(round(%s * 1e%d) %% round(%s * 1e%2$d) / 1e%2$d)".formatted(left, places.getAsInt(), right));
+        } else if (types.of(operation).is(Kind.INTEGER)) {
+            out.replace(operation, "(" + left + " % " + right + ")");
+        } else {
+            out.replace(operation, "CAST(" + left + " % " + right + " AS NUMERIC)"); // for a division around it
         }
     }
 
@@ -524,7 +539,7 @@ final class Expressions {
                     && casts.spells(text.value(), type);
             if (isMoment && !context.mayBeIndexed(whole)) {
                 out.replace(choice, casts.convert(value(choice.bare()), type));
-            } else if (isTruth || type.is(Kind.TIMESTAMP)) {
+            } else if (isTruth || type.is(Kind.TIMESTAMP) || (type.is(Kind.BYTES) && !context.mayBeIndexed(whole))) {
                 out.replace(choice, casts.assign(value(choice), type));
             }
         }
@@ -631,11 +646,8 @@ final class Expressions {
         unify(call, call.choices());
         if (function.equals("COALESCE") && call.arguments().size() == 1) {
             out.replace(call, value(argument(call, 0)).operand());
-        } else if (function.equals("MOD") && types.of(call).is(Kind.INTEGER) && !context.mayBeIndexed(call)) {
-            List<Value> operands = values(call.arguments()); // SQLite's function gives a float
-            out.replace(
-                    call,
-                    "(" + operands.get(0).operand() + " % " + operands.get(1).operand() + ")");
+        } else if (function.equals("MOD") && types.of(call).isNumber() && !context.mayBeIndexed(call)) {
+            remainder(Types.asOperator(call));
         } else if (function.equals("FLOOR") || function.equals("CEIL") || function.equals("CEILING")) {
             makeExact(argument(call, 0));
         } else if (function.equals("SUBSTRING")

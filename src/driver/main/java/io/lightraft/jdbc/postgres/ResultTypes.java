@@ -19,8 +19,9 @@ import java.util.Map;
  * the choice to the value.
  *
  * @param sql as the program wrote it
+ * @param parameters the types that are known, by the parameter's number
  */
-record ResultTypes(String sql) implements TableKeys.Derivation<List<DeclaredType>> {
+record ResultTypes(String sql, Map<Integer, DataType> parameters) implements TableKeys.Derivation<List<DeclaredType>> {
 
     @Override
     public List<DeclaredType> from(TableColumn.Catalog catalog) throws SQLException {
@@ -29,7 +30,7 @@ record ResultTypes(String sql) implements TableKeys.Derivation<List<DeclaredType
             return List.of();
         }
         Names names = catalog.names(tree);
-        Types types = new Types(names, new CatalogTypes(catalog), Dialect.POSTGRESQL, Map.of());
+        Types types = new Types(names, new CatalogTypes(catalog), Dialect.POSTGRESQL, parameters);
         List<DeclaredType> row = new ArrayList<>();
         for (Names.Column column : names.columns(tree.root())) {
             row.add(declared(types.typed(column), column));

@@ -218,16 +218,22 @@ final class Types {
 
     private DataType ofOperator(Binary operation) throws SQLException {
         return switch (operation.operator()) {
-            case "||" ->
-                dialect == Dialect.SQLITE && of(operation.left()).is(Kind.TIMESTAMP)
-                        ? DataType.TIMESTAMP
-                        : DataType.TEXT;
+            case "||" -> ofConcatenation(of(operation.left()), of(operation.right()));
             case "->" -> DataType.of("JSON");
             case "->>" -> DataType.UNKNOWN; // SQLite gives a number as a number
             case "&", "|", "<<", ">>" -> common(of(operation.left()), of(operation.right()));
             case "AT TIME ZONE" -> DataType.TIMESTAMP;
             default -> DataType.BOOLEAN;
         };
+    }
+
+    private DataType ofConcatenation(DataType left, DataType right) {
+        if (dialect == Dialect.SQLITE) {
+            return left.is(Kind.TIMESTAMP) ? DataType.TIMESTAMP : DataType.TEXT;
+        } else if (left.is(Kind.BYTES) && right.is(Kind.BYTES, Kind.UNKNOWN)) {
+            return left;
+        }
+        return left.is(Kind.UNKNOWN) && right.is(Kind.BYTES) ? right : DataType.TEXT;
     }
 
     private Typed ofArithmetic(Binary operation) throws SQLException {
@@ -288,7 +294,7 @@ final class Types {
         }
         return switch (call.function()) {
             case "ABS", "SIGN" -> oneOf(arguments);
-            case "MOD" -> arguments.size() == 2 ? ofRemainder(arguments.get(0), arguments.get(1)) : UNKNOWN;
+            case "MOD" -> arguments.size() == 2 ? ofRemainder(call) : UNKNOWN;
             case "SUM" -> ofSum(oneOf(arguments));
             case "AVG" -> Typed.of(common(oneOf(arguments).type, DataType.NUMERIC));
             case "ROUND", "FLOOR", "CEIL", "CEILING", "TRUNC" -> arguments.isEmpty() ? UNKNOWN : ofRounded(call);
@@ -298,9 +304,19 @@ final class Types {
         };
     }
 
-    private Typed ofRemainder(Expression dividend, Expression divisor) throws SQLException {
-        DataType type = common(of(dividend), of(divisor));
-        return type.is(Kind.INTEGER) && dialect == Dialect.POSTGRESQL ? Typed.of(type) : UNKNOWN;
+    private Typed ofRemainder(Call mod) throws SQLException {
+        Typed typed = ofArithmetic(asOperator(mod));
+        return typed.type.is(Kind.INTEGER, Kind.DECIMAL) && dialect == Dialect.POSTGRESQL ? typed : UNKNOWN;
+    }
+
+    /** Returns {@code a % b} for {@code mod(a, b)}. */
+    static Binary asOperator(Call mod) {
+        return new Binary(
+                mod.span(),
+                mod.arguments().get(0),
+                "%",
+                mod.nameSpan(),
+                mod.arguments().get(1));
     }
 
     private static Typed ofSum(Typed term) {

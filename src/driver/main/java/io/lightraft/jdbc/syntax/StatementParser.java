@@ -191,26 +191,25 @@ final class StatementParser {
 
     private From from() throws SQLException {
         int start = in.start();
-        List<Join> joins = new ArrayList<>(List.of(join(false)));
+        List<Join> joins = new ArrayList<>(List.of(join(List.of())));
         while (in.seesAny(0, ",", "JOIN") || TokenReader.JOINS.contains(in.word(0))) {
-            boolean isNatural = false;
+            List<String> words = new ArrayList<>();
             while (TokenReader.JOINS.contains(in.word(0))) {
-                isNatural |= in.next().word().equals("NATURAL");
+                words.add(in.next().word());
             }
-            if (!in.accept(",")) {
-                in.expect("JOIN");
-            }
-            joins.add(join(isNatural));
+            words.add(in.word(0));
+            in.expect(in.sees(",") ? "," : "JOIN");
+            joins.add(join(words));
         }
         return new From(in.since(start), joins);
     }
 
-    private Join join(boolean isNatural) throws SQLException {
+    private Join join(List<String> words) throws SQLException {
         int start = in.start();
         Syntax source = in.sees("(") ? parenthesizedSource() : namedSource();
         Optional<Expression> on = seesUpsert() ? Optional.empty() : in.after("ON", expressions::expression);
         List<Name> using = in.word(1).equals("(") && in.accept("USING") ? in.names() : List.of();
-        return new Join(in.since(start), source, isNatural, on, using);
+        return new Join(in.since(start), source, words, on, using);
     }
 
     private boolean seesUpsert() {

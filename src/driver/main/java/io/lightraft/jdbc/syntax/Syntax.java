@@ -152,9 +152,14 @@ public sealed interface Syntax
      * An item of FROM.
      *
      * @param source a {@link Table}, {@link Derived}, or a {@link From} in parentheses
+     * @param words those before it, such as LEFT and JOIN, or a comma
      */
-    record Join(Span span, Syntax source, boolean isNatural, Optional<Expression> on, List<Name> using)
+    record Join(Span span, Syntax source, List<String> words, Optional<Expression> on, List<Name> using)
             implements Syntax {
+        public boolean isNatural() {
+            return words.contains("NATURAL");
+        }
+
         @Override
         public List<Syntax> children() {
             return Children.of(source, on);

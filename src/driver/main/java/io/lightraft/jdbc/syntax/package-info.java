@@ -8,7 +8,7 @@
  *       as a whole or not at all.
  *   <li>The tree consists of the records in {@link io.lightraft.jdbc.syntax.Syntax} and {@link
  *       io.lightraft.jdbc.syntax.Expression}. Each has its place in the text. Words that don't affect names or types,
- *       such as {@code LEFT} and {@code DESC}, are only in the text. {@code Syntax.all} finds nodes without recursion.
+ *       such as {@code DESC}, are only in the text. {@code Syntax.all} finds nodes without recursion.
  *       Since a record's {@code hashCode} visits its whole subtree, keep nodes in an {@code IdentityHashMap}.
  *   <li>{@link io.lightraft.jdbc.syntax.Names} tells what each name means in its scope: a column of a table or view,
  *       or the expressions that a subquery or WITH selects. It asks for a table's columns only when it needs them.

@@ -16,7 +16,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.sql.Types;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -91,6 +93,38 @@ class ExpressionsAsOnPostgresTests {
                                 .as("-Dseeds=%d: %s", seed, statement)
                                 .isEqualTo(expected);
                     }
+                }
+            }
+        }
+        softly.assertAll();
+    }
+
+    @Test
+    void aParameterHasTheTypeOfItsValue() throws SQLException {
+        Map<Object, String> forms = Map.of(
+                LocalDate.of(2026, 3, 2),
+                "?;? + 1;(SELECT ?) - 1;coalesce(?, due) + n;coalesce(?, at);coalesce(?, due) = at",
+                LocalDateTime.of(2026, 3, 1, 0, 0),
+                "?;coalesce(?, due);coalesce(due, ?) = at;coalesce(coalesce(?, due), at);coalesce(?, due) BETWEEN due AND at",
+                LocalDateTime.of(2026, 3, 1, 12, 30),
+                "coalesce(?, due);CASE WHEN paid THEN ? ELSE due END;coalesce(due, ?) > due",
+                LocalTime.of(12, 30),
+                "?;due + ?;coalesce(?, at::time)",
+                0.5,
+                "?;price * ?;n + ?;coalesce(?, price)",
+                new BigDecimal("1.25"),
+                "?;price * ?;n / ?;n + ?;coalesce(?, price)");
+        SoftAssertions softly = new SoftAssertions();
+        try (OneNode node = OneNode.shared();
+                Connection postgres = DriverManager.getConnection(server.newDatabase());
+                Connection lightraft = node.connect(OPTION)) {
+            createTables(new NestedStatements(1, /* hasFurtherForms= */ false), postgres, lightraft);
+            for (Map.Entry<Object, String> value : forms.entrySet()) {
+                for (String form : value.getValue().split(";")) {
+                    Generated statement = new Generated("SELECT id, " + form + " FROM a", List.of(value.getKey()));
+                    softly.assertThat(answer(lightraft, statement, Reader.WITH_CLASSES))
+                            .as("%s", statement)
+                            .isEqualTo(answer(postgres, statement, Reader.WITH_CLASSES));
                 }
             }
         }

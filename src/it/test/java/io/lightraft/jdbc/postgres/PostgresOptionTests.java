@@ -196,7 +196,24 @@ class PostgresOptionTests {
         assertThat(db.queryForList("SELECT ? + 1 AS next, ? - ? AS days", day, day, day.minusMonths(1))
                         .get(0)
                         .values())
-                .containsExactly("2026-03-02", 28);
+                .containsExactly(java.sql.Date.valueOf("2026-03-02"), 28);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ?::uuid::text = 'a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11' | A0EEBC999C0B4EF8BB6D6BB9BD380A11
+            at + interval '1 hour' = ?::timestamp                  | 2026-03-01T11:00
+            at + interval '1 hour' = CAST(? AS timestamptz)        | 2026-03-01 12:00+01
+            at::date < ?::timestamp AND due < at                   | 2026-3-1 0:01
+            due < ?::timestamp                                     | 2026-03-01 00:01
+            at < ?::timestamp                                      | infinity
+            at::time = ?::time                                     | 10:00
+            """)
+    void aTextParameterTakesTheTypeOfItsCast(String condition, String value) {
+        db.execute("CREATE TABLE t(at timestamp, due date); INSERT INTO t VALUES('2026-03-01 10:00', '2026-03-01')");
+
+        assertThat(db.queryForObject("SELECT " + condition + " FROM t", Boolean.class, value))
+                .isTrue();
     }
 
     @Test
