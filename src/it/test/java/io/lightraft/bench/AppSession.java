@@ -36,13 +36,11 @@ final class AppSession implements AutoCloseable {
 
     private final Connection connection;
     private final long pauseNanos;
-    private final boolean postgres;
 
-    AppSession(Connection connection, int number, long pauseMicros) throws SQLException {
+    AppSession(Connection connection, int number, long pauseMicros) {
         this.number = number;
         this.connection = connection;
         this.pauseNanos = pauseMicros * 1_000;
-        this.postgres = connection.getMetaData().getDatabaseProductName().equals("PostgreSQL");
     }
 
     /** Runs a transaction until it commits. Each attempt has the same input, so retries don't change the mix. */
@@ -120,11 +118,6 @@ final class AppSession implements AutoCloseable {
                 return keys.getLong(1);
             }
         }
-    }
-
-    /** Returns the type of a primary key that the database generates. */
-    String generatedKey() {
-        return postgres ? "BIGSERIAL PRIMARY KEY" : "INTEGER PRIMARY KEY";
     }
 
     /** Fills a table with rows whose ids count from 0. */

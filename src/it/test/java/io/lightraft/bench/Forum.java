@@ -19,13 +19,12 @@ final class Forum {
     private Forum() {}
 
     static void create(AppSession db) throws SQLException {
-        String key = db.generatedKey();
         db.update("CREATE TABLE topic(id INTEGER PRIMARY KEY, likes BIGINT DEFAULT 0)");
         db.update("CREATE TABLE wallet(id INTEGER PRIMARY KEY, coins BIGINT DEFAULT 0)");
         db.update("CREATE TABLE search(phrase TEXT PRIMARY KEY, times BIGINT)");
-        db.update("CREATE TABLE message(id " + key + ", author BIGINT, body TEXT)");
-        db.update("CREATE TABLE mention(id " + key + ", message BIGINT, customer BIGINT)");
-        db.update("CREATE TABLE mail(id " + key + ", customer BIGINT)");
+        db.update("CREATE TABLE message(id BIGSERIAL PRIMARY KEY, author BIGINT, body TEXT)");
+        db.update("CREATE TABLE mention(id BIGSERIAL PRIMARY KEY, message BIGINT, customer BIGINT)");
+        db.update("CREATE TABLE mail(id BIGSERIAL PRIMARY KEY, customer BIGINT)");
         db.fill("topic", TOPICS);
         db.fill("wallet", WALLETS);
         db.update("INSERT INTO mail(customer) SELECT id FROM customer WHERE id < ?", WAITING_MAILS);

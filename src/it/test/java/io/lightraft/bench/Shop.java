@@ -18,7 +18,6 @@ final class Shop {
     private Shop() {}
 
     static void create(AppSession db) throws SQLException {
-        String key = db.generatedKey();
         db.update("CREATE TABLE customer(id INTEGER PRIMARY KEY, credit BIGINT DEFAULT 0, version BIGINT DEFAULT 0,"
                 + " nickname TEXT)");
         db.update("CREATE TABLE article(id INTEGER PRIMARY KEY, cents BIGINT DEFAULT 199, sales BIGINT DEFAULT 0)");
@@ -26,9 +25,10 @@ final class Shop {
         db.update("CREATE TABLE store(id INTEGER PRIMARY KEY, cash BIGINT DEFAULT 0)");
         db.update("CREATE TABLE ticket(id INTEGER PRIMARY KEY, issued BIGINT DEFAULT 0)");
         db.update("CREATE TABLE deposit(customer BIGINT, cents BIGINT, made TIMESTAMP DEFAULT CURRENT_TIMESTAMP)");
-        db.update("CREATE TABLE visit(id " + key + ", customer BIGINT, page TEXT)");
-        db.update("CREATE TABLE invoice(id " + key + ", customer BIGINT REFERENCES customer(id), size BIGINT)");
-        db.update("CREATE TABLE invoice_line(id " + key + ", invoice BIGINT REFERENCES invoice(id),"
+        db.update("CREATE TABLE visit(id BIGSERIAL PRIMARY KEY, customer BIGINT, page TEXT)");
+        db.update(
+                "CREATE TABLE invoice(id BIGSERIAL PRIMARY KEY, customer BIGINT REFERENCES customer(id), size BIGINT)");
+        db.update("CREATE TABLE invoice_line(id BIGSERIAL PRIMARY KEY, invoice BIGINT REFERENCES invoice(id),"
                 + " article BIGINT REFERENCES article(id), cents BIGINT)");
         db.fill("customer", CUSTOMERS);
         db.fill("article", ARTICLES);

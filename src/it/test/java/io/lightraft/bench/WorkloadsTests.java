@@ -1,0 +1,49 @@
+package io.lightraft.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lightraft.jdbc.OneNode;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The benchmark runs rarely, so this notices when the product no longer accepts its SQL. */
+@Tag("thorough")
+class WorkloadsTests {
+
+    private static final String OPTION = "?compatibility=postgresql";
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void everyTransactionCommitsWithTheRecommendedUrlAndLeavesTheRightSums() throws Exception {
+        try (OneNode node = new OneNode(directory);
+                Application application = new Application("Lightraft", node.url + OPTION);
+                AppSession session = new AppSession(node.connect(OPTION), 0, 0)) {
+            application.createTables();
+
+            for (AppWorkload workload : AppWorkload.values()) {
+                session.transact(workload.bodyOf(0), workload.ordinal());
+            }
+
+            assertThat(session.commits).isEqualTo(AppWorkload.values().length);
+            application.checkSums();
+        }
+    }
+
+    @Test
+    void everyWebRequestSucceedsWithTheRecommendedUrl() throws Exception {
+        try (OneNode node = new OneNode(directory);
+                AppSession session = new AppSession(node.connect(OPTION), 0, 0)) {
+            WebRequest.createTables(session);
+
+            for (WebRequest request : WebRequest.values()) {
+                request.run(session, request.ordinal());
+            }
+
+            assertThat(session.commits).isEqualTo(WebRequest.values().length);
+        }
+    }
+}
