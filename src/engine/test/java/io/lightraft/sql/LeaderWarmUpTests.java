@@ -3,8 +3,7 @@ package io.lightraft.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
-import java.io.InterruptedIOException;
+import io.lightraft.node.api.ReplicaException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,8 +14,8 @@ class LeaderWarmUpTests {
     Path directory;
 
     @Test
-    void commitsItsTransactionsAndLeavesNoFile() throws IOException {
-        assertThat(LeaderWarmUp.run(directory)).isPositive();
+    void commitsItsTransactionsAndLeavesNoFile() throws Exception {
+        assertThat(LeaderWarmUp.run(directory, 2)).isEqualTo(6);
         assertThat(directory).isEmptyDirectory();
     }
 
@@ -24,7 +23,8 @@ class LeaderWarmUpTests {
     void leavesNoFileWhenItsNodeStops() {
         Thread.currentThread().interrupt();
         try {
-            assertThatThrownBy(() -> LeaderWarmUp.run(directory)).isInstanceOf(InterruptedIOException.class);
+            assertThatThrownBy(() -> LeaderWarmUp.run(directory, 2))
+                    .isInstanceOfAny(InterruptedException.class, ReplicaException.class);
         } finally {
             Thread.interrupted();
         }
