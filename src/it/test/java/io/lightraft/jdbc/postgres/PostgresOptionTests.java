@@ -496,7 +496,11 @@ class PostgresOptionTests {
                     {renameSequence: {oldSequenceName: t_id_seq, newSequenceName: ids}},
                     {dropUniqueConstraint: {tableName: t, constraintName: t_n_key}},
                     {insert: {tableName: t, columns: [{column: {name: n, valueSequenceNext: s}}]}},
-                    {insert: {tableName: t, columns: [{column: {name: n, valueNumeric: 7}}]}}]}""");
+                    {insert: {tableName: t, columns: [{column: {name: n, valueNumeric: 7}}]}}]}
+                - changeSet: {id: b, author: a, changes: [], preConditions: [
+                    {sqlCheck: {expectedResult: t, sql: "select exists(select 1 from pg_tables where tablename = 't')"}},
+                    {sqlCheck: {expectedResult: f, sql: 'select count(*) = 0 from t'}},
+                    {sqlCheck: {expectedResult: 1, sql: 'select min(id) from t'}}]}""");
         try (Liquibase liquibase = new Liquibase(
                 "log.yaml", new DirectoryResourceAccessor(folder), new JdbcConnection(node.connect(OPTION)))) {
             liquibase.update("");
