@@ -390,7 +390,8 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     public void setSchema(@Nullable String schema) throws SQLException {
         checkOpen();
         select(SchemaNames.Level.SCHEMA, schema);
-        compatibility.ifPresent(option -> option.variables.nameDefaultSchema(schema == null ? "" : schema));
+        String chosen = schema == null || SchemaNames.isDefault(schema) ? "" : schema.strip();
+        compatibility.ifPresent(option -> option.variables.chooseSchema(chosen));
     }
 
     @Override

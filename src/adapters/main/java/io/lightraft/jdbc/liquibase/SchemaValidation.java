@@ -1,6 +1,8 @@
 package io.lightraft.jdbc.liquibase;
 
 import io.lightraft.jdbc.metadata.SchemaNames;
+import io.lightraft.jdbc.postgres.Compatibility;
+import io.lightraft.jdbc.postgres.SessionVariables;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
@@ -59,12 +61,25 @@ public final class SchemaValidation implements ValidatingVisitorGenerator {
     private static void claimChangeLogTable(LightraftDatabase database) throws SQLException {
         String schema = database.getDefaultSchemaName();
         if (schema != null && !schema.isBlank()) {
-            database.jdbc().setSchema(schema);
+            setDefaultSchema(database, schema);
             database.jdbc()
                     .unwrap(SchemaNames.class)
                     .select(SchemaNames.Level.SCHEMA, schema)
                     .claim(Set.of(database.getDatabaseChangeLogTableName()));
         }
+    }
+
+    /** The connection's path stays as it is, since its pool has others like it. */
+    private static void setDefaultSchema(LightraftDatabase database, String schema) throws SQLException {
+        if (!database.isPostgresql()) {
+            database.jdbc().setSchema(schema);
+            return;
+        }
+        SessionVariables variables = database.jdbc().unwrap(Compatibility.class).variables;
+        String chosen = variables.chosenSchema();
+        database.jdbc().setSchema(schema);
+        variables.chooseSchema(chosen);
+        variables.nameDefaultSchema(schema);
     }
 
     private static void check(LightraftDatabase database, DatabaseChangeLog changeLog) {

@@ -92,7 +92,7 @@ final class Cursor {
             schema = name;
             name = word();
         }
-        return new Name(schema.matches("(?i)main|temp|pg_temp") ? "" : schema, name);
+        return new Name(schema.matches("(?i)main|temp") ? "" : schema, name);
     }
 
     /** Reads a name, and drops its schema. */

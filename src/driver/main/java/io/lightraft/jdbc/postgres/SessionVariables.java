@@ -39,6 +39,7 @@ public final class SessionVariables {
     private long transaction = -1;
 
     private String defaultSchema = "";
+    private String chosenSchema = "";
 
     public SessionVariables(ZoneId zone, LongSupplier transactionNumber) {
         this.zone = zone;
@@ -57,7 +58,7 @@ public final class SessionVariables {
         return current().statementMillis;
     }
 
-    /** Gives the default schema a second name, as Flyway's {@code schemas} and JDBC's {@code setSchema} do; "" for none. */
+    /** Gives the default schema a second name, as the settings of Flyway and Liquibase do; "" for none. */
     public void nameDefaultSchema(String name) {
         defaultSchema = name.toLowerCase(Locale.ROOT);
     }
@@ -66,8 +67,18 @@ public final class SessionVariables {
         return defaultSchema;
     }
 
+    /** Makes a schema the path unless SET gives one, as JDBC's {@code setSchema} does; "" for none. */
+    public void chooseSchema(String name) {
+        chosenSchema = name.toLowerCase(Locale.ROOT);
+    }
+
+    public String chosenSchema() {
+        return chosenSchema;
+    }
+
     SearchPath searchPath() {
-        return new SearchPath(current().path, defaultSchema);
+        List<String> path = current().path;
+        return new SearchPath(path.isEmpty() && !chosenSchema.isEmpty() ? List.of(chosenSchema) : path, defaultSchema);
     }
 
     /** The node runs what sets the mode of transactions. */

@@ -62,9 +62,15 @@ final class Tables {
      * @param isConditional whether the statement has IF EXISTS
      */
     boolean exists(Name name, boolean isConditional) throws SQLException {
-        return !schema.rows("SELECT 1 FROM sqlite_temp_schema WHERE name = ? COLLATE NOCASE", name.name())
-                        .isEmpty()
-                || exists(name, path, isConditional);
+        if (schema.rows("SELECT 1 FROM sqlite_temp_schema WHERE name = ? COLLATE NOCASE", name.name())
+                .isEmpty()) {
+            return exists(name, path, isConditional);
+        } else if (!name.schema().matches("(?i)|pg_temp")) {
+            throw new Refusal(
+                    name.schema() + "." + name.name(),
+                    "Lightraft has no schemas, and a TEMP object has this name. Drop that first.");
+        }
+        return true;
     }
 
     /** Like {@link #exists}, for IF NOT EXISTS and OR REPLACE. */

@@ -218,6 +218,8 @@ class MigrationsTests {
             strings = {
                 "DROP TABLE IF EXISTS public.theirs",
                 "DROP TABLE IF EXISTS theirs",
+                "DROP TABLE IF EXISTS pg_temp.ours",
+                "BEGIN; CREATE TEMP TABLE ours(m int); DROP TABLE public.ours",
                 "CREATE TABLE IF NOT EXISTS theirs(m int)",
                 "CREATE OR REPLACE VIEW audit.v AS SELECT 2",
                 "DROP SEQUENCE IF EXISTS audit.s",
@@ -235,6 +237,21 @@ class MigrationsTests {
                 .cause()
                 .isInstanceOf(SQLFeatureNotSupportedException.class)
                 .hasMessageContaining("no schemas");
+    }
+
+    @Test
+    void setSchemaCountsAsThePath() throws SQLException {
+        db.execute("CREATE TABLE ours(n int)");
+        connection.setSchema("audit");
+        try {
+            db.execute(
+                    "CREATE TABLE trail(n int); CREATE TABLE IF NOT EXISTS trail(n int); DROP TABLE IF EXISTS trail");
+
+            assertThatThrownBy(() -> db.execute("DROP TABLE IF EXISTS ours")).hasMessageContaining("no schemas");
+        } finally {
+            connection.setSchema(null);
+        }
+        db.execute("DROP TABLE IF EXISTS ours");
     }
 
     @ParameterizedTest
