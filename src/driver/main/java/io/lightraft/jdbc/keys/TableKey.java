@@ -13,9 +13,7 @@ import io.lightraft.jdbc.text.TableColumn;
 import io.lightraft.jdbc.value.DeclaredType;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,12 +21,10 @@ import org.jspecify.annotations.Nullable;
  * How the rows of a table are identified.
  *
  * @param columns all columns, in order; empty if there is no such table
- * @param generated the columns whose values SQLite computes
  * @param isRowid whether the rowid is the key: the primary key is its alias, or there is none
  * @param isVirtual whether it is a view or a virtual table, for which RETURNING gives no rowid
  */
-public record TableKey(
-        List<String> columns, Set<String> generated, List<String> primaryKey, boolean isRowid, boolean isVirtual) {
+public record TableKey(List<String> columns, List<String> primaryKey, boolean isRowid, boolean isVirtual) {
 
     /**
      * Every primary key has an index, except for the rowid's alias. Views and virtual tables have no root page. {@code
@@ -122,20 +118,16 @@ public record TableKey(
     static TableKey of(List<@Nullable Object[]> answer) {
         List<@Nullable Object[]> rows = columnRows(answer);
         List<String> columns = new ArrayList<>();
-        Set<String> generated = new HashSet<>();
         List<String> primaryKey = new ArrayList<>();
         for (@Nullable Object[] row : rows) {
             columns.add(String.valueOf(row[NAME]));
-            if (isTrue(row[IS_GENERATED])) {
-                generated.add(String.valueOf(row[NAME]));
-            }
             if (isTrue(row[IN_PRIMARY_KEY])) {
                 primaryKey.add(String.valueOf(row[NAME]));
             }
         }
         boolean isVirtual = !rows.isEmpty() && isTrue(rows.get(0)[IS_VIRTUAL]);
         boolean isRowid = rows.isEmpty() || !isTrue(rows.get(0)[KEY_HAS_INDEX]);
-        return new TableKey(List.copyOf(columns), Set.copyOf(generated), List.copyOf(primaryKey), isRowid, isVirtual);
+        return new TableKey(List.copyOf(columns), List.copyOf(primaryKey), isRowid, isVirtual);
     }
 
     static boolean isTrue(@Nullable Object flag) {
