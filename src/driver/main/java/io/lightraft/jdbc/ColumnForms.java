@@ -9,11 +9,13 @@ import io.lightraft.jdbc.text.TypedSql;
 import io.lightraft.jdbc.text.ValueTarget;
 import io.lightraft.jdbc.text.ValueUse;
 import io.lightraft.jdbc.value.DateTimes;
+import io.lightraft.jdbc.value.Decimals;
 import io.lightraft.jdbc.value.TypeMode;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.UUID;
@@ -141,6 +143,15 @@ final class ColumnForms {
                 && target.column().type().isDecimal();
         Object converted = target.convert(keepsFloatDigits ? String.valueOf(given) : value, dateTimes, catalog);
         boolean isDecimalText = argument.kind() == Kind.DECIMAL && converted instanceof String;
+        if (isDecimalText
+                && target.use() == ValueUse.COMPARED
+                && target.column().type().isDecimal()) {
+            // As a number it needs no cast, which spares the text another rewriting.
+            Optional<Object> number = Decimals.parse(converted).flatMap(Decimals::exactValue);
+            if (number.isPresent()) {
+                return new Argument(given, number.get(), Kind.PLAIN);
+            }
+        }
         return new Argument(given, converted, isDecimalText ? Kind.DECIMAL : target.kindOf(converted));
     }
 

@@ -54,6 +54,7 @@ final class DataStatement implements Expressions.Context {
     private final Settings settings;
     private final Writes writes;
     private final Names names;
+    private final Set<String> tables = new HashSet<>();
     private final CatalogTypes columns;
     private final Types types;
     private final Casts casts;
@@ -76,6 +77,7 @@ final class DataStatement implements Expressions.Context {
         this.settings = settings;
         writes = new Writes(tree.root(), catalog);
         names = catalog.names(tree);
+        names.tables().forEach(table -> tables.add(table.name().text()));
         columns = new CatalogTypes(catalog);
         types = new Types(names, columns, Dialect.POSTGRESQL, settings.parameterTypes);
         casts = new Casts(settings.dateTimes);
@@ -106,7 +108,7 @@ final class DataStatement implements Expressions.Context {
         }
         Set<Span> datesAmongTimestamps = datesAmongTimestamps();
         Clauses clauses = new Clauses(out);
-        for (Syntax node : tree.root().insideOut(any -> true)) {
+        for (Syntax node : tree.nodes()) {
             expressions.rewrite(node);
             clauses.respell(node);
             if (node instanceof Cast cast && DataType.of(cast.type()).is(Kind.INTEGER)) {
@@ -147,7 +149,7 @@ final class DataStatement implements Expressions.Context {
     /** Returns the dates that an arm of a UNION selects where another has a timestamp. */
     private Set<Span> datesAmongTimestamps() throws SQLException {
         Set<Span> dates = new HashSet<>();
-        for (Query query : tree.root().all(Query.class)) {
+        for (Query query : tree.all(Query.class)) {
             for (Names.Column column : query.arms().size() > 1 ? names.columns(query) : List.<Names.Column>of()) {
                 for (Names.Origin origin :
                         types.typed(column).type().is(Kind.TIMESTAMP) ? column.origins() : List.<Names.Origin>of()) {
@@ -345,8 +347,8 @@ final class DataStatement implements Expressions.Context {
 
     @Override
     public boolean mayBeIndexed(Expression value) throws SQLException {
-        for (Table table : names.tables()) {
-            if (indexed.contains(table.name().text(), value)) {
+        for (String table : tables) {
+            if (indexed.contains(table, value)) {
                 return true;
             }
         }

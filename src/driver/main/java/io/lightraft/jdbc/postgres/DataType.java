@@ -10,6 +10,7 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.OffsetTime;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -71,14 +72,18 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
 
     private static final Pattern ARRAY_SUFFIX = Pattern.compile("(?is).+(]|\\sARRAY)");
 
+    /** H2 and Oracle may give the unit of a length. */
+    private static final Pattern UNIT = Pattern.compile("(?i)(\\d) +(CHAR|BYTE)\\)");
+
+    private static final Pattern AFFIX = Pattern.compile("^PG_CATALOG\\.| WITH(OUT)? TIME ZONE$");
+
     /** Returns {@link #UNKNOWN} for a name that is not a built-in type. */
     static DataType of(String written) {
         if (ARRAY_SUFFIX.matcher(written).matches()) {
             return ARRAY;
         }
-        // H2 and Oracle may give the unit of a length.
-        DeclaredType type = DeclaredType.of(written.replaceFirst("(?i)(\\d) +(CHAR|BYTE)\\)", "$1)"));
-        return switch (type.name().replaceFirst("^PG_CATALOG\\.", "").replaceFirst(" WITH(OUT)? TIME ZONE$", "")) {
+        DeclaredType type = DeclaredType.of(UNIT.matcher(written).replaceFirst("$1)"));
+        return switch (AFFIX.matcher(type.name()).replaceAll("")) {
             case "BOOLEAN", "BOOL" -> BOOLEAN;
             case "BIT" -> type.precision() <= 1 ? BOOLEAN : UNKNOWN;
             case "TINYINT" -> integer("TINYINT", Byte.SIZE);
@@ -178,7 +183,7 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
     }
 
     boolean is(Kind... kinds) {
-        return List.of(kinds).contains(kind);
+        return Arrays.asList(kinds).contains(kind);
     }
 
     boolean isTemporal() {

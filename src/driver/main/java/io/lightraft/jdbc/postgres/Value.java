@@ -21,13 +21,16 @@ record Value(Fragment fragment, DataType type) {
 
     /** Returns the text, if the expression is nothing but a text literal. */
     Optional<String> text() {
-        SqlScanner scanner = new SqlScanner(sql());
-        boolean isText = scanner.next() && scanner.kind() == SqlScanner.Kind.TEXT && scanner.end() == sql().length();
-        return isText ? Optional.of(scanner.name()) : Optional.empty();
+        return onlyToken(SqlScanner.Kind.TEXT).map(SqlScanner::name);
+    }
+
+    private Optional<SqlScanner> onlyToken(SqlScanner.Kind kind) {
+        return Optional.of(new SqlScanner(sql()))
+                .filter(token -> token.next() && token.kind() == kind && token.end() == sql().length());
     }
 
     boolean isParameter() {
-        return sql().matches("\\?\\d*");
+        return onlyToken(SqlScanner.Kind.PARAMETER).isPresent();
     }
 
     boolean isNull() {

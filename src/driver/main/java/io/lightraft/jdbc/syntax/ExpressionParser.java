@@ -240,7 +240,7 @@ final class ExpressionParser {
             List<Expression> items = in.sees("]") ? List.of() : in.list(this::expression);
             in.expect("]");
             return special(start, "ARRAY", items);
-        } else if (in.word(3).equals("FROM") && in.word(2).matches("\\w*") && in.accept("EXTRACT", "(")) {
+        } else if (in.word(3).equals("FROM") && in.peek(2).kind() != Kind.SYMBOL && in.accept("EXTRACT", "(")) {
             Literal field = literal(Literal.Kind.TEXT, in.peek(0).text());
             in.expect("FROM");
             Expression moment = expression();

@@ -8,10 +8,12 @@ import java.util.Optional;
 /**
  * A text and its tree. Immutable.
  *
+ * @param nodes all of them, each after its children
  * @param parameters in the order of the text
  * @param reservedNames the names that SQLite takes for keywords unless they are quoted
  */
-public record SyntaxTree(String sql, Syntax root, List<Parameter> parameters, List<Span> reservedNames) {
+public record SyntaxTree(
+        String sql, Syntax root, List<Syntax> nodes, List<Parameter> parameters, List<Span> reservedNames) {
 
     /** How deeply parentheses, calls and CASE may be nested. A chain such as {@code a OR b OR c} is one level. */
     public static final int MAX_DEPTH = 1_000;
@@ -40,7 +42,8 @@ public record SyntaxTree(String sql, Syntax root, List<Parameter> parameters, Li
         StatementParser parser = new StatementParser(sql, in, dialect);
         try {
             Syntax root = isDefinition ? parser.definition() : parser.statement();
-            return Optional.of(new SyntaxTree(sql, root, parser.expressions.parameters, in.reservedNames))
+            return Optional.of(new SyntaxTree(
+                            sql, root, root.insideOut(any -> true), parser.expressions.parameters, in.reservedNames))
                     .filter(tree -> in.isAtEnd());
         } catch (TokenReader.Mismatch e) {
             return Optional.empty();
@@ -50,6 +53,11 @@ public record SyntaxTree(String sql, Syntax root, List<Parameter> parameters, Li
                     TOO_COMPLEX,
                     e);
         }
+    }
+
+    /** Like {@link Syntax#all} of the root, without another walk. */
+    public <T extends Syntax> List<T> all(Class<T> kind) {
+        return nodes.stream().filter(kind::isInstance).map(kind::cast).toList();
     }
 
     /** Returns a part of the text as it was written. */

@@ -107,11 +107,11 @@ public final class Comparisons {
             return sql;
         }
         Map<Span, Spellings> spellings = new HashMap<>();
-        for (Expression value : tree.root().all(Expression.class)) {
+        for (Expression value : tree.all(Expression.class)) {
             spell.apply(value).ifPresent(found -> spellings.put(value.span(), found));
         }
         Comparisons comparisons = new Comparisons(tree, spellings);
-        for (Syntax node : tree.root().insideOut(any -> true)) {
+        for (Syntax node : tree.nodes()) {
             Comparison.of(node).ifPresent(comparisons::compare);
             sortedBy(node).forEach(comparisons::useNumbers);
             if (node instanceof In in) {

@@ -64,7 +64,7 @@ final class Constants {
         for (int given = 0; given < count; given++) {
             uses.add(new Use(given, ValueTarget.NONE));
         }
-        for (Call call : tree.root().all(Call.class)) {
+        for (Call call : tree.all(Call.class)) {
             call.arguments().stream().filter(Literal.class::isInstance).forEach(text -> calls.put(text.span(), call));
         }
     }

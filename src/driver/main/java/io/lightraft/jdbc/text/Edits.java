@@ -56,7 +56,7 @@ final class Edits {
     String apply() throws SQLException {
         Syntax root = tree.root();
         boolean hasResult = root instanceof Query || root instanceof Create;
-        for (Syntax node : root.insideOut(any -> true)) {
+        for (Syntax node : tree.nodes()) {
             if (node instanceof Select ? hasResult : node == root && !hasResult) { // the second has RETURNING
                 keepLabels(node);
             }

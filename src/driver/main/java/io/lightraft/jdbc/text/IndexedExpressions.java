@@ -43,7 +43,7 @@ public final class IndexedExpressions {
             for (String definition : catalog.definitions(table)) {
                 if (isIndex(definition)) {
                     SyntaxTree.parse(definition, Dialect.SQLITE).stream()
-                            .flatMap(index -> index.root().all(Expression.class).stream())
+                            .flatMap(index -> index.all(Expression.class).stream())
                             .filter(part -> !(part instanceof Reference))
                             .map(IndexedExpressions::shape)
                             .forEach(shapes::add);

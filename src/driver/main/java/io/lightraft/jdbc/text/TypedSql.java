@@ -132,7 +132,7 @@ public record TypedSql(ParsedSql sql, List<Parameter> parameters) {
         // These are created again whenever their table is rebuilt. Other rewritings would grow each time.
         boolean isRecreated = tree.root() instanceof Create create
                 && (create.kind() == Create.Kind.INDEX || create.kind() == Create.Kind.TRIGGER);
-        List<Syntax> nodes = tree.root().insideOut(any -> true);
+        List<Syntax> nodes = tree.nodes();
         stored.convertConstants(writes);
         for (int i = nodes.size() - 1; i >= 0; i--) { // an outer comparison has the say over a constant
             Syntax node = nodes.get(i);
@@ -171,7 +171,7 @@ public record TypedSql(ParsedSql sql, List<Parameter> parameters) {
     private static Optional<SyntaxTree> parseWithoutCasts(String sql, TableColumn.Catalog catalog) throws SQLException {
         Optional<SyntaxTree> tree = SyntaxTree.parse(sql, Dialect.SQLITE);
         List<Cast> casts = tree.stream()
-                .flatMap(parsed -> parsed.root().all(Cast.class).stream())
+                .flatMap(parsed -> parsed.all(Cast.class).stream())
                 .filter(ValueSources::givesTextForm)
                 .toList();
         if (casts.isEmpty()) {

@@ -275,7 +275,7 @@ final class ValueSources {
     private Set<Source> sharedSources() throws SQLException {
         Set<Source> found = new HashSet<>();
         Set<Span> used = new HashSet<>();
-        for (Syntax node : tree.root().insideOut(any -> true)) {
+        for (Syntax node : tree.nodes()) {
             boolean isAlias = node instanceof Reference reference && names.isAlias(reference);
             for (Names.Column column : meantBy(node)) {
                 for (Names.Origin origin : column.origins()) {
