@@ -162,6 +162,8 @@ final class LightraftResultSet extends NavigableResultSet implements SelfWrapper
         Object value = value(column);
         if (value instanceof Double && declaredType(column).isDecimal()) {
             return Values.shortestText(value);
+        } else if (value != null && isComputedDecimal(value, column)) {
+            return computedType(column).decimal(value).toPlainString();
         }
         return value == null ? null : Values.text(value);
     }
@@ -203,7 +205,10 @@ final class LightraftResultSet extends NavigableResultSet implements SelfWrapper
 
     @Override
     public double getDouble(int column) throws SQLException {
-        return Values.real(value(column));
+        Object value = value(column);
+        return value instanceof Double && isComputedDecimal(value, column)
+                ? computedType(column).decimal(value).doubleValue()
+                : Values.real(value);
     }
 
     @Override
@@ -219,9 +224,20 @@ final class LightraftResultSet extends NavigableResultSet implements SelfWrapper
 
     private DeclaredType inferredType(int column) throws SQLException {
         DeclaredType type = declaredType(column);
-        return type.name().isEmpty()
+        return type.name().isEmpty() ? computedType(column) : type;
+    }
+
+    /** Returns a nameless type for a column that has a declared one. */
+    private DeclaredType computedType(int column) throws SQLException {
+        return declaredType(column).name().isEmpty()
                 ? origin.computedType(column, rows.columns().size())
-                : type;
+                : DeclaredType.of(null);
+    }
+
+    private boolean isComputedDecimal(Object value, int column) throws SQLException {
+        return value instanceof Number number
+                && Double.isFinite(number.doubleValue())
+                && computedType(column).hasScale();
     }
 
     /** Lets {@link #findColumn} find the first column by another label too. */
@@ -360,6 +376,12 @@ final class LightraftResultSet extends NavigableResultSet implements SelfWrapper
                     "22018");
         } else if (type == BigDecimal.class) {
             return type.cast(getBigDecimal(column));
+        } else if (type == Double.class && value(column) instanceof Double) {
+            return type.cast(getDouble(column));
+        } else if (type == String.class
+                && value(column) instanceof Number
+                && computedType(column).hasScale()) {
+            return type.cast(getString(column));
         }
         return type.cast(type == Object.class ? getObject(column) : Conversions.to(type, value(column), moments));
     }

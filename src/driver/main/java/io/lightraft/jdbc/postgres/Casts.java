@@ -162,9 +162,12 @@ final class Casts {
                 && !value.fragment().isRepeatable();
     }
 
-    /** The inner rounding gives the exact value, so that the outer one sees a half as a half. */
     private static String roundedOnce(Value value, int scale) {
-        int rest = Math.max(0, value.type().size().scale() - scale);
+        return roundedOnce(value, scale, Math.max(0, value.type().size().scale() - scale));
+    }
+
+    /** The inner rounding, to so many further places, gives the exact value, so that the outer one sees a half as a half. */
+    static String roundedOnce(Value value, int scale, int rest) {
         return "(round(round(%s * 1e%d, %d)) / 1e%2$d)".formatted(value.operand(), scale, rest);
     }
 

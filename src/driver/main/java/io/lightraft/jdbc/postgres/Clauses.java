@@ -73,7 +73,7 @@ final class Clauses {
     }
 
     /** Returns "" unless the item has no alias, and is a call, EXISTS, a cast with {@code ::}, or a subquery of one. */
-    private static String label(Item item) {
+    static String label(Item item) {
         Expression value = item.value();
         if (item.alias().isPresent()) {
             return "";

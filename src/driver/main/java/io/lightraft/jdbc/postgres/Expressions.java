@@ -28,6 +28,9 @@ import io.lightraft.jdbc.syntax.Rewriter;
 import io.lightraft.jdbc.syntax.Span;
 import io.lightraft.jdbc.syntax.Syntax;
 import io.lightraft.jdbc.syntax.Syntax.Definition;
+import io.lightraft.jdbc.syntax.Syntax.Item;
+import io.lightraft.jdbc.syntax.Syntax.Query;
+import io.lightraft.jdbc.syntax.Syntax.Select;
 import io.lightraft.jdbc.syntax.Syntax.Table;
 import io.lightraft.jdbc.syntax.SyntaxTree;
 import io.lightraft.jdbc.text.DecimalSql;
@@ -76,9 +79,13 @@ final class Expressions {
     private static final Pattern SORTS_AS_DATE =
             Pattern.compile("(\\d{4}(-[-\\d T:.]*)?|\\d\\d(:[\\d:.]*)?|-?infinity)?");
 
+    private static final Pattern KEPT_SCHEMA = Pattern.compile("(?i)|main|temp|information_schema|pg_catalog");
+
+    /** The functions whose result changes with the smallest error in a decimal. */
+    private static final Set<String> SEE_ERRORS = Set.of("FLOOR", "CEIL", "CEILING", "TRUNC", "SIGN", "COUNT");
+
     final Rewriter out;
     private final SyntaxTree tree;
-    private final Names names;
     private final Types types;
     private final Context context;
     private final Casts casts;
@@ -92,15 +99,21 @@ final class Expressions {
     /** The SQL of the items of each {@code ARRAY[…]}. */
     private final IdentityHashMap<Expression, String> arrays = new IdentityHashMap<>();
 
+    /** The places of the queries that UNION, INTERSECT or EXCEPT combine. */
+    private final Set<Span> arms = new HashSet<>();
+
     Expressions(SyntaxTree tree, Names names, Types types, Context context, Casts casts) throws SQLException {
         this.tree = tree;
-        this.names = names;
         this.types = types;
         this.context = context;
         this.casts = casts;
         isDefinition = tree.root() instanceof Definition;
         out = new Rewriter(tree, names);
-
+        for (Query query : tree.all(Query.class)) {
+            if (!query.operators().isEmpty()) {
+                query.arms().forEach(arm -> arms.add(arm.span()));
+            }
+        }
         for (Span name : tree.reservedNames()) {
             out.replace(name, quote(tree.source(name)));
         }
@@ -121,7 +134,7 @@ final class Expressions {
 
     /** Rewrites a definition, and returns it. It has a type if it is one expression. */
     Value rewriteDefinition() throws SQLException {
-        for (Syntax node : tree.root().insideOut(any -> true)) {
+        for (Syntax node : tree.nodes()) {
             rewrite(node);
         }
         List<Syntax> parts = tree.root().children();
@@ -142,7 +155,7 @@ final class Expressions {
         } else if (node instanceof Star star && !star.table().isEmpty()) {
             dropSchema(star, star.table(), "*");
         } else if (node instanceof Table table
-                && !table.name().qualifier().matches("(?i)|main|temp|information_schema|pg_catalog")) {
+                && !KEPT_SCHEMA.matcher(table.name().qualifier()).matches()) {
             out.replace(table.name().whole(), out.sql(table.name().span()));
         } else if (node instanceof Binary operation) {
             operation(operation);
@@ -167,6 +180,8 @@ final class Expressions {
                         "CASE");
             }
             unify(choice, choice.results());
+        } else if (node instanceof Select select) {
+            makeExact(select, arms.contains(select.span()));
         } else if (node instanceof Cast cast) {
             cast(cast);
         } else if (node instanceof Call call) {
@@ -405,17 +420,32 @@ final class Expressions {
 
     /** Rounds a computed decimal to the places that its exact value has, so that 1.10 + 2.20 is 3.30. */
     private void makeExact(Expression value) throws SQLException {
-        Expression inner = value.bare();
-        if (inner instanceof Literal || inner instanceof Parameter || inner instanceof Cast) {
-            return;
-        }
-        Typed typed = types.typed(value);
-        int places = typed.places().orElse(0);
-        if (typed.type().is(Kind.DECIMAL)
-                && places > 0
-                && computes(inner, new HashSet<>())
-                && !context.mayBeIndexed(value)) {
+        if (needsRounding(value)) {
+            int places = types.typed(value).places().orElseThrow();
             out.wrap(value, "round(", (isDefinition ? ", +" : ", ") + places + ")"); // see adjustedBy
+        }
+    }
+
+    private boolean needsRounding(Expression value) throws SQLException {
+        Typed typed = types.typed(value);
+        return typed.isComputed() && typed.places().orElse(0) > 0 && !context.mayBeIndexed(value);
+    }
+
+    /** DISTINCT, GROUP BY and UNION compare values too. */
+    private void makeExact(Select select, boolean isArm) throws SQLException {
+        boolean comparesItems = isArm || select.isDistinct();
+        for (Expression term : select.grouping()) {
+            makeExact(term);
+            comparesItems |= term.isLiteral(Literal.Kind.INTEGER);
+        }
+        for (Item item : comparesItems ? select.items() : List.<Item>of()) {
+            if (needsRounding(item.value())) {
+                makeExact(item.value());
+                if (item.alias().isEmpty() && Clauses.label(item).isEmpty()) {
+                    String name = Names.label(item.value());
+                    out.wrap(item, "", " AS " + quote(name.isEmpty() ? tree.source(item) : name));
+                }
+            }
         }
     }
 
@@ -435,23 +465,6 @@ final class Expressions {
                         && places.value().startsWith("+")
                 ? Optional.of(call.arguments().get(0))
                 : Optional.empty();
-    }
-
-    /** Whether a value has arithmetic in it, or in the subqueries' columns that it names. */
-    private boolean computes(Expression value, Set<Span> seen) throws SQLException {
-        for (Syntax node : seen.add(value.span()) ? value.insideOut(any -> true) : List.<Syntax>of()) {
-            if ((node instanceof Binary operation && operation.isArithmetic())
-                    || (node instanceof Call call && call.function().equals("SUM"))) {
-                return true;
-            }
-            Optional<Names.Column> column = node instanceof Reference name ? names.resolve(name) : Optional.empty();
-            for (Names.Origin origin : column.map(Names.Column::origins).orElse(List.of())) {
-                if (origin instanceof Names.Selected selected && computes(selected.value(), seen)) {
-                    return true;
-                }
-            }
-        }
-        return false;
     }
 
     private void arithmetic(Binary operation) throws SQLException {
@@ -599,7 +612,7 @@ final class Expressions {
     /** Whether a clock is read in UTC, as in {@code now() AT TIME ZONE 'UTC'}, which needs no offset. */
     private boolean isInUtc(Call clock) {
         return isDefinition
-                && tree.root().all(Binary.class).stream()
+                && tree.all(Binary.class).stream()
                         .anyMatch(shift -> shift.operator().equals("AT TIME ZONE")
                                 && shift.left().bare().span().equals(clock.span()));
     }
@@ -648,7 +661,7 @@ final class Expressions {
             out.replace(call, value(argument(call, 0)).operand());
         } else if (function.equals("MOD") && types.of(call).isNumber() && !context.mayBeIndexed(call)) {
             remainder(Types.asOperator(call));
-        } else if (function.equals("FLOOR") || function.equals("CEIL") || function.equals("CEILING")) {
+        } else if (SEE_ERRORS.contains(function) && !call.arguments().isEmpty()) {
             makeExact(argument(call, 0));
         } else if (function.equals("SUBSTRING")
                 && argument(call, 1) instanceof Literal text
@@ -659,16 +672,25 @@ final class Expressions {
             String unit = "1e" + -Types.placesAskedFor(call).getAsInt(); // SQLite takes negative places for 0
             out.replace(call, "(round(" + value(argument(call, 0)).operand() + " / " + unit + ") * " + unit + ")");
         } else if (function.equals("ROUND") && types.of(argument(call, 0)).is(Kind.DECIMAL)) {
-            // SQLite sees 2.675 as 2.67499…
-            int places = types.typed(argument(call, 0)).places().orElse(0);
-            int wanted = Types.placesAskedFor(call).orElse(places);
-            if (wanted < places && !context.mayBeIndexed(call)) {
-                out.replace(
-                        call,
-                        "("
-                                + DecimalSql.stored(out.fragment(argument(call, 0)), wanted)
-                                        .sql() + ")");
-            }
+            round(call, argument(call, 0));
+        }
+    }
+
+    /** SQLite sees 2.675 as 2.67499… */
+    private void round(Call call, Expression decimal) throws SQLException {
+        OptionalInt places = types.typed(decimal).places();
+        OptionalInt wanted = Types.placesAskedFor(call);
+        if (wanted.isEmpty() || context.mayBeIndexed(call)) {
+            return;
+        }
+        if (places.isEmpty()) {
+            out.replace(call, Casts.roundedOnce(value(decimal), wanted.getAsInt(), DecimalSql.GUARD_PLACES));
+        } else if (wanted.getAsInt() < places.getAsInt()) {
+            out.replace(
+                    call,
+                    "("
+                            + DecimalSql.stored(out.fragment(decimal), wanted.getAsInt())
+                                    .sql() + ")");
         }
     }
 

@@ -37,12 +37,16 @@ final class Types {
         Typed typeOf(Names.Stored column) throws SQLException;
     }
 
-    /** @param places the most that the exact value has behind its point, if that is known */
-    record Typed(DataType type, OptionalInt places) {
+    /**
+     * @param places the most that the exact value has behind its point, if that is known
+     * @param isComputed whether floating point may have left an error behind those places
+     */
+    record Typed(DataType type, OptionalInt places, boolean isComputed) {
         static Typed of(DataType type) {
             boolean isExact = type.is(Kind.INTEGER)
                     || (type.is(Kind.DECIMAL) && type.size().hasScale());
-            return new Typed(type, isExact ? OptionalInt.of(type.size().scale()) : OptionalInt.empty());
+            return new Typed(
+                    type, isExact ? OptionalInt.of(type.size().scale()) : OptionalInt.empty(), /* isComputed= */ false);
         }
     }
 
@@ -132,7 +136,8 @@ final class Types {
                         ? all.stream()
                                 .mapToInt(typed -> typed.places.getAsInt())
                                 .max()
-                        : OptionalInt.empty());
+                        : OptionalInt.empty(),
+                all.stream().anyMatch(Typed::isComputed));
     }
 
     /** Returns the type of a number that is computed from two others. */
@@ -262,7 +267,7 @@ final class Types {
         int places = operator.equals("*") ? one + other : Math.max(one, other);
         boolean isExact = Typed.of(left.type).places.isPresent()
                 && Typed.of(right.type).places.isPresent();
-        return new Typed(isExact ? DataType.ofScale(places) : type, OptionalInt.of(places));
+        return new Typed(isExact ? DataType.ofScale(places) : type, OptionalInt.of(places), /* isComputed= */ true);
     }
 
     /** Whatever number a parameter is, its product with a fraction is one too. */
@@ -321,7 +326,7 @@ final class Types {
 
     private static Typed ofSum(Typed term) {
         if (!term.type.is(Kind.INTEGER)) {
-            return ifNumber(term);
+            return ifNumber(new Typed(term.type, term.places, /* isComputed= */ true));
         }
         return Typed.of(isLong(term.type) ? DataType.LONG_SUM : DataType.BIGINT);
     }

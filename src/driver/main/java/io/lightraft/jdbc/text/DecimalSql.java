@@ -14,7 +14,7 @@ public final class DecimalSql {
      * How many places behind a column's scale count when nothing is known about an expression. A difference of two
      * large amounts has their error, which may reach into its own first 15 digits.
      */
-    private static final int GUARD_PLACES = 6;
+    public static final int GUARD_PLACES = 6;
 
     private DecimalSql() {}
 

@@ -100,6 +100,24 @@ class ExpressionsAsOnPostgresTests {
     }
 
     @Test
+    void otherGettersGoByTheTypeOfAComputedResultToo() throws SQLException {
+        Generated texts = new Generated(
+                "SELECT sum(price), min(price), sum(price * 0.1 + 0.2), round(sum(price)), max(n)::numeric(8, 2) FROM a",
+                List.of());
+        Generated numbers = new Generated("SELECT price + 0.2, price * 3 FROM a WHERE price IS NOT NULL", List.of());
+        try (OneNode node = OneNode.shared();
+                Connection postgres = DriverManager.getConnection(server.newDatabase());
+                Connection lightraft = node.connect(OPTION)) {
+            createTables(new NestedStatements(1, /* hasFurtherForms= */ false), postgres, lightraft);
+            Reader doubles = (result, column) -> String.valueOf(result.getDouble(column));
+
+            assertThat(answer(lightraft, texts, ResultSet::getString))
+                    .isEqualTo(answer(postgres, texts, ResultSet::getString));
+            assertThat(answer(lightraft, numbers, doubles)).isEqualTo(answer(postgres, numbers, doubles));
+        }
+    }
+
+    @Test
     void aParameterHasTheTypeOfItsValue() throws SQLException {
         Map<Object, String> forms = Map.of(
                 LocalDate.of(2026, 3, 2),
