@@ -637,6 +637,8 @@ final class Expressions {
             case "NEXTVAL", "CURRVAL", "SETVAL" -> out.replace(call, context.sequenceCall(call, sequence(call)));
             case "CONCAT", "CONCAT_WS", "RANDOM", "REGEXP_REPLACE" ->
                 out.replace(call, new Namesakes(casts).call(function, values(arguments)));
+            case "GREATEST" -> extreme(call, "max");
+            case "LEAST" -> extreme(call, "min");
             case "EXTRACT" -> extract(call);
             case "TIMEZONE" -> inUtc(call, argument(call, 1), argument(call, 0));
             case "ARRAY" -> {
@@ -645,6 +647,18 @@ final class Expressions {
                 out.replace(call, "json_array(" + items + ")");
             }
             default -> otherCall(call);
+        }
+    }
+
+    /** Translates the use in {@code setval}, which has two integers. PostgreSQL skips a NULL. Any other use is refused later. */
+    private void extreme(Call call, String function) throws SQLException {
+        List<Value> both = values(call.arguments());
+        if (both.size() == 2
+                && both.stream()
+                        .allMatch(one ->
+                                one.type().is(Kind.INTEGER) && one.fragment().isRepeatable())) {
+            String list = list(call.arguments());
+            out.replace(call, "coalesce(" + function + "(" + list + "), " + list + ")");
         }
     }
 

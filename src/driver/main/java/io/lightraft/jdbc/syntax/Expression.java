@@ -211,7 +211,7 @@ public sealed interface Expression extends Syntax {
             int last = arguments.size() - 1;
             return IntStream.rangeClosed(0, last)
                     .filter(i -> switch (function) {
-                        case "COALESCE", "IFNULL", "MIN", "MAX" -> true;
+                        case "COALESCE", "IFNULL", "MIN", "MAX", "GREATEST", "LEAST" -> true;
                         case "LEAD", "LAG" -> i != 1;
                         case "NULLIF", "FIRST_VALUE", "LAST_VALUE", "NTH_VALUE" -> i == 0;
                         case "IIF", "IF" -> i % 2 == 1 || (i > 0 && i == last);

@@ -111,7 +111,7 @@ class PostgresOptionTests {
             CREATE SEQUENCE s CYCLE                                | 2: CYCLE               | only count up
             ALTER TABLE t ADD UNIQUE NULLS NOT DISTINCT (at)       | 2: NULLS NOT DISTINCT  | partial unique index
             SELECT~ DISTINCT ON (id) at FROM t                     | 3: DISTINCT ON         | row_number()
-            UPDATE t~~ SET id = greatest(id, 1)                    | 4: greatest            | max(a, b)
+            UPDATE t~~ SET id = greatest(id, 1, 2)                 | 4: greatest            | max(a, b)
             UPDATE t SET at = at AT TIME ZONE 'Asia/Tokyo'         | 2: 'Asia/Tokyo'        | interval
             UPDATE t SET at = datetime(at) + 1                     | 2: datetime(at) + 1    | x::date + 1
             MERGE INTO t KEY(id) VALUES(1, NULL)                   | 2: MERGE INTO          | ON CONFLICT
