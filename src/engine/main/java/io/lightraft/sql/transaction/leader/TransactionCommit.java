@@ -80,7 +80,7 @@ public final class TransactionCommit {
             uncharged = transaction.record().needsOldForm()
                     ? Map.of()
                     : transaction.record().steps().texts();
-            if (transaction.record().locksRows() && transaction.record().canWait()) {
+            if (transaction.record().hasAllItsLocks()) {
                 leader.records().lockless().leaveOut(key, outcome);
             }
             if (transaction.state() instanceof Exclusive exclusive) {

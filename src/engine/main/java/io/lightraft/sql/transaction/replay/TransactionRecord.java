@@ -107,6 +107,8 @@ public final class TransactionRecord implements AutoCloseable {
     /** Those that its logged statements have locked as a whole. */
     private LockedTables lockedTables = LockedTables.NONE;
 
+    private boolean hasLockedForOnlyWrite;
+
     /** The tables in which FOR UPDATE has locked rows. */
     private final Set<String> withLockedRows = new HashSet<>();
 
@@ -546,6 +548,18 @@ public final class TransactionRecord implements AutoCloseable {
     /** Notes the tables of a write that is logged as a statement. The transaction must have the write lock. */
     public void addLockedTables(Set<String> tables) {
         lockedTables = lockedTables.with(tables, services.tables().appliedIndex());
+    }
+
+    /** Notes a write that is all of its transaction, and has locked its tables. It is logged as a statement, and never replayed. */
+    public void logOnlyWrite() {
+        logStatements();
+        makeUnreplayable();
+        hasLockedForOnlyWrite = true;
+    }
+
+    /** Whether it has locked all that it changes. Once it can't wait, its further writes ignore the locks of others. */
+    public boolean hasAllItsLocks() {
+        return locksRows() && (canWait() || hasLockedForOnlyWrite);
     }
 
     /**

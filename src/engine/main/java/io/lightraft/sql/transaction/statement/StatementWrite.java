@@ -108,8 +108,7 @@ record StatementWrite(Attempt attempt, Statement statement) {
         Optional<Execution> run = record.tryFirstWrite(connection, attempt.now(statement));
         if (run.isPresent()) {
             attempt.locks.hold(tables);
-            record.logStatements();
-            record.makeUnreplayable();
+            record.logOnlyWrite();
             keep(run.get());
         }
         return run.map(done -> new Outcome.Done(done.result()));
