@@ -263,11 +263,11 @@ final class Statements {
         words.expectEnd();
         List<String> names = new ArrayList<>();
         for (Name name : written) {
-            if (ifExists
+            // An enum is stored as a view. Without IF EXISTS, this is how Flyway and Liquibase drop all that they see.
+            boolean sparesEnum = ifExists
                     && kind.equals("VIEW")
-                    && tables.enums.find(name.name()).isPresent()) {
-                continue; // without IF EXISTS, this is how Flyway and Liquibase drop all that they see
-            } else if (tables.exists(name, ifExists)) {
+                    && tables.enums.find(name.name()).isPresent();
+            if (!sparesEnum && tables.exists(name, ifExists)) {
                 names.add(name.name());
             } else if (!ifExists) {
                 String message = "no such " + kind.toLowerCase(Locale.ROOT) + ": " + name.name();
