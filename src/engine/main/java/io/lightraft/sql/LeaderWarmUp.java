@@ -17,6 +17,7 @@ import io.lightraft.sql.transaction.TransactionLimits;
 import io.lightraft.sql.transaction.TransactionServer;
 import io.lightraft.sql.watchdog.Watchdog;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,8 +32,7 @@ import org.springframework.util.FileSystemUtils;
 
 /**
  * Runs the leader's code for transactions on a scratch database, once in each process. Otherwise a node that leads for the
- * first time loads hundreds of classes, and interprets them, while all writers wait. It uses neither the node's log nor its
- * database.
+ * first time loads hundreds of classes while all writers wait. It uses neither the node's log nor its database.
  */
 public final class LeaderWarmUp {
 
@@ -42,11 +42,8 @@ public final class LeaderWarmUp {
 
     private static final long POLL_MILLIS = 100;
 
-    /** The JVM compiles a method after 200 calls, and a round has three transactions. */
-    private static final int ROUNDS = 70;
-
-    /** Leaves most of a processor to the first requests. */
-    private static final Duration PAUSE = Duration.ofMillis(100);
+    /** A few rounds also run the code that only a repeated statement takes. */
+    private static final int ROUNDS = 3;
 
     private static final NodeId FOLLOWER = NodeId.of(1);
 
@@ -84,7 +81,7 @@ public final class LeaderWarmUp {
         RepeatedTask.start(thread, this::runIfReady, POLL_MILLIS, POLL_MILLIS);
     }
 
-    /** Doesn't wait: a running warm-up ends after its round, and deletes its files. */
+    /** Doesn't wait: a running warm-up ends after its statement, and deletes its files. */
     public void stop() {
         thread.shutdownNow();
     }
@@ -95,9 +92,7 @@ public final class LeaderWarmUp {
         }
         if (hasBegunInProcess.compareAndSet(false, true)) {
             try {
-                run(Path.of(System.getProperty("java.io.tmpdir")), ROUNDS);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt(); // the node is stopping
+                run(Path.of(System.getProperty("java.io.tmpdir")));
             } catch (IOException | RuntimeException e) {
                 if (!thread.isShutdown()) {
                     log.info("The warm-up failed, so this node will be slow when it first leads: {}", e.toString());
@@ -112,17 +107,17 @@ public final class LeaderWarmUp {
      *
      * @return the number of transactions that were committed
      */
-    static int run(Path directory, int rounds) throws IOException, InterruptedException {
+    static int run(Path directory) throws IOException {
         Path folder = Files.createTempDirectory(directory, "lightraft-warm-up-");
         try (SqliteStateMachine machine = SqliteStateMachine.open(
                 folder.resolve("scratch.sqlite"), ClusterLimits.DEFAULT.withForeignKeys(true))) {
-            return runOn(machine, rounds);
+            return runOn(machine);
         } finally {
             FileSystemUtils.deleteRecursively(folder);
         }
     }
 
-    private static int runOn(SqliteStateMachine machine, int rounds) throws IOException, InterruptedException {
+    private static int runOn(SqliteStateMachine machine) throws IOException {
         ScratchLog leader = new ScratchLog(machine);
         leader.propose(CommandCodec.encode(new Command.RaiseRules(Rules.NEWEST.version())), Duration.ZERO)
                 .join();
@@ -141,17 +136,17 @@ public final class LeaderWarmUp {
             Database.Cluster cluster = new Database.Cluster(
                     leader, client, NO_PEERS, machine.rules().inForce());
             return commitTransactions(
-                    new Database(cluster, readers, limits, new RequestLog(Duration.ZERO, name -> false)), rounds);
+                    new Database(cluster, readers, limits, new RequestLog(Duration.ZERO, name -> false)));
         }
     }
 
-    private static int commitTransactions(Database database, int rounds) throws IOException, InterruptedException {
+    private static int commitTransactions(Database database) throws IOException {
         Session session = new Session();
         for (String sql : SCHEMA) {
             execute(database, session, Statement.of(sql));
         }
         int committed = 0;
-        for (int round = 0; round < rounds; round++) {
+        for (int round = 0; round < ROUNDS; round++) {
             for (String begin : BEGINS) {
                 execute(database, session, Statement.of(begin));
                 for (String sql : TRANSACTION) {
@@ -160,13 +155,15 @@ public final class LeaderWarmUp {
                 execute(database, session, Statement.of("COMMIT"));
                 committed++;
             }
-            Thread.sleep(PAUSE.toMillis());
         }
         return committed;
     }
 
     /** Throws if the statement fails. */
     private static void execute(Database database, Session session, Statement statement) throws IOException {
+        if (Thread.currentThread().isInterrupted()) {
+            throw new InterruptedIOException("the node is stopping");
+        }
         Collector result = new Collector(session);
         database.run(session, statement, ReadOptions.DEFAULT, result);
         result.only();

@@ -3,7 +3,8 @@ package io.lightraft.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.lightraft.node.api.ReplicaException;
+import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,8 +15,8 @@ class LeaderWarmUpTests {
     Path directory;
 
     @Test
-    void commitsItsTransactionsAndLeavesNoFile() throws Exception {
-        assertThat(LeaderWarmUp.run(directory, 2)).isEqualTo(6);
+    void commitsItsTransactionsAndLeavesNoFile() throws IOException {
+        assertThat(LeaderWarmUp.run(directory)).isPositive();
         assertThat(directory).isEmptyDirectory();
     }
 
@@ -23,8 +24,7 @@ class LeaderWarmUpTests {
     void leavesNoFileWhenItsNodeStops() {
         Thread.currentThread().interrupt();
         try {
-            assertThatThrownBy(() -> LeaderWarmUp.run(directory, 2))
-                    .isInstanceOfAny(InterruptedException.class, ReplicaException.class);
+            assertThatThrownBy(() -> LeaderWarmUp.run(directory)).isInstanceOf(InterruptedIOException.class);
         } finally {
             Thread.interrupted();
         }
