@@ -1,6 +1,11 @@
 package io.lightraft.bench;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -13,10 +18,11 @@ final class Settling {
     private static final Duration SAMPLE = Duration.ofMillis(500);
     private static final Duration MAX_REST = Duration.ofSeconds(60);
 
-    /** Idle nodes use less than this in a sample. */
-    private static final Duration IDLE_CPU = SAMPLE.dividedBy(4);
+    /** The compilers are idle if they work less than this in a sample. */
+    private static final Duration IDLE = SAMPLE.dividedBy(10);
 
-    private static final Duration SMALL_BACKLOG = Duration.ofSeconds(1);
+    /** They are done if they work less than this in a round. An empty queue doesn't show it: more calls bring more work. */
+    private static final Duration LITTLE = Duration.ofSeconds(3);
 
     interface Round {
         void load() throws Exception;
@@ -26,34 +32,53 @@ final class Settling {
 
     static void settle(Round round) throws Exception {
         for (int i = 1; i <= MAX_ROUNDS; i++) {
+            Duration before = compilerTime();
             round.load();
-            Duration backlog = rest();
-            System.err.println("warm-up round " + i + " left " + backlog.toMillis() + " ms to compile");
-            if (i > 1 && backlog.compareTo(SMALL_BACKLOG) < 0) {
+            rest();
+            Duration compiled = compilerTime().minus(before);
+            System.err.println("warm-up round " + i + " compiled for " + compiled.toMillis() + " ms");
+            if (compiled.compareTo(LITTLE) < 0 && !before.isZero()) {
                 return;
             }
         }
     }
 
-    /** Waits until this process and its descendants are idle. Returns the CPU time that they needed to get there. */
-    private static Duration rest() throws InterruptedException {
-        Duration before = cpuTime();
-        Duration last = before;
+    private static void rest() throws InterruptedException {
         for (long i = 0; i < MAX_REST.dividedBy(SAMPLE); i++) {
+            Duration before = compilerTime();
             Thread.sleep(SAMPLE.toMillis());
-            Duration now = cpuTime();
-            if (now.minus(last).compareTo(IDLE_CPU) < 0) {
-                break;
+            if (compilerTime().minus(before).compareTo(IDLE) < 0) {
+                return;
             }
-            last = now;
         }
-        return last.minus(before);
     }
 
-    private static Duration cpuTime() {
+    /** Returns the CPU time of the compilers in this process and its descendants. Only Linux tells it; elsewhere all rounds run. */
+    private static Duration compilerTime() {
         ProcessHandle self = ProcessHandle.current();
         return Stream.concat(Stream.of(self), self.descendants())
-                .flatMap(process -> process.info().totalCpuDuration().stream())
+                .flatMap(process -> threadsOf(process).stream())
+                .map(Settling::compilerTimeOf)
                 .reduce(Duration.ZERO, Duration::plus);
+    }
+
+    private static List<Path> threadsOf(ProcessHandle process) {
+        try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(process.pid()), "task"))) {
+            return threads.toList();
+        } catch (IOException | UncheckedIOException e) {
+            return List.of(); // it has ended
+        }
+    }
+
+    private static Duration compilerTimeOf(Path thread) {
+        try {
+            if (!Files.readString(thread.resolve("comm")).contains("Compiler")) {
+                return Duration.ZERO;
+            }
+            String statistics = Files.readString(thread.resolve("schedstat"));
+            return Duration.ofNanos(Long.parseLong(statistics.substring(0, statistics.indexOf(' '))));
+        } catch (IOException e) {
+            return Duration.ZERO; // it has ended
+        }
     }
 }
