@@ -48,7 +48,11 @@ final class TokenReader {
             scanner.next();
             Kind kind = scanner.kind();
             String text = scanner.name();
-            String word = kind == Kind.WORD ? Name.key(text) : kind == Kind.SYMBOL ? text : "";
+            String word = switch (kind) {
+                case WORD -> Name.key(text);
+                case SYMBOL -> text;
+                default -> "";
+            };
             tokens.add(new Token(kind, word, text, new Span(scanner.start(), scanner.end())));
         } while (scanner.kind() != Kind.END);
     }
