@@ -40,7 +40,10 @@ final class Clauses {
     /** Respells a node. Call it for each, from the inside out. */
     void respell(Syntax node) throws SQLException {
         QueryColumns.fixRandomValues(node, out);
-        if (node instanceof Select select) {
+        if (node instanceof Select select && select.items().isEmpty()) { // as in EXISTS (SELECT FROM t)
+            Span rest = select.from().orElseThrow().span().through(select.span());
+            out.replace(select, "SELECT NULL FROM " + out.sql(rest));
+        } else if (node instanceof Select select) {
             labelColumns(select);
         } else if (node instanceof Query query) {
             groupArms(query);
@@ -80,7 +83,7 @@ final class Clauses {
         } else if (value instanceof Unary unary && unary.operator().equals("EXISTS")) {
             return "exists";
         } else if (value instanceof Subquery rows && rows.query().arms().get(0) instanceof Select select) {
-            return label(select.items().get(0));
+            return select.items().stream().findFirst().map(Clauses::label).orElse("");
         }
         boolean isNamed = value instanceof Call
                 || (value instanceof Cast cast && !cast.isStandard() && cast.value() instanceof Reference);

@@ -12,7 +12,6 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -79,21 +78,16 @@ public final class Compatibility {
 
         @Override
         public Rewritten from(TableColumn.Catalog catalog) throws SQLException {
-            Set<Integer> typedParameters = new HashSet<>();
-            Map<Integer, DataType> castParameters = new HashMap<>();
             try {
-                String rewritten = Catalogs.around(Setval.selfContained(sql), query -> {
-                    Optional<SyntaxTree> tree = Expressions.parse(query, /* isDefinition= */ false);
-                    if (tree.isEmpty()) {
-                        return query;
-                    }
-                    DataStatement statement = new DataStatement(tree.get(), catalog, settings);
-                    String translated = statement.rewrite();
-                    typedParameters.addAll(statement.typedParameters);
-                    castParameters.putAll(statement.castParameters);
-                    return translated;
-                });
-                return new Rewritten(ParsedSql.of(rewritten), Set.copyOf(typedParameters), Map.copyOf(castParameters));
+                Optional<SyntaxTree> tree = Expressions.parse(Setval.selfContained(sql), /* isDefinition= */ false);
+                if (tree.isEmpty()) {
+                    return new Rewritten(ParsedSql.of(sql), Set.of(), Map.of());
+                }
+                DataStatement statement = new DataStatement(tree.get(), catalog, settings);
+                return new Rewritten(
+                        ParsedSql.of(statement.rewrite()),
+                        Set.copyOf(statement.typedParameters),
+                        Map.copyOf(statement.castParameters));
             } catch (Refusal refusal) {
                 throw refusal.within(sql);
             }
@@ -160,6 +154,11 @@ public final class Compatibility {
             return new Translated(ParsedSql.of(copy.head() + rows.sql.text()), rows.castValues);
         } else if (!sql.isDataStatement()) {
             return new Translated(sql);
+        }
+        Catalogs catalogs = Catalogs.readBy(sql, variables.searchPath()).orElse(null);
+        if (catalogs != null) {
+            Translated rows = rewrite(ParsedSql.of(catalogs.query()), values, query);
+            return new Translated(ParsedSql.of(catalogs.around(rows.sql.text(), query)), rows.castValues);
         }
         Rewritten usual = cache.derive(rewriting(sql.text(), Map.of()), query);
         Map<Integer, DataType> parameterTypes = new HashMap<>();

@@ -23,7 +23,10 @@ import java.util.stream.Collectors;
 /** Keeps each enum type as a view of its labels. A column of that type is text, with a CHECK that lists them. */
 final class Enums {
 
-    private static final String LABEL = "enum_label";
+    static final String LABEL = "enum_label";
+
+    /** Between the column and the type, in the name of a column's CHECK. */
+    private static final String FITS = " fits ENUM ";
 
     private final Tables tables;
     private final Schema schema;
@@ -216,15 +219,24 @@ final class Enums {
         return "iif(%1$s = %2$s, %3$s, %1$s)".formatted(quote(column.name()), old, literal(label.newLabel()));
     }
 
+    /** Returns the name of a column's enum. */
+    static Optional<String> typeOf(Column column) {
+        return column.constraints().stream()
+                .map(Constraint::name)
+                .filter(name -> name.contains(FITS))
+                .map(name -> name.substring(name.lastIndexOf(FITS) + FITS.length()))
+                .findFirst();
+    }
+
     static boolean hasType(Column column, String name) {
         return column.constraints().stream().anyMatch(check -> isLimitOf(name, check));
     }
 
     private List<String> users(String name) throws SQLException {
-        return schema.tablesWith(" fits ENUM " + quote(name).substring(1));
+        return schema.tablesWith(FITS + quote(name).substring(1));
     }
 
     private static boolean isLimitOf(String name, Constraint check) {
-        return SqlNames.upper(check.name()).endsWith(SqlNames.upper(" fits ENUM " + name));
+        return SqlNames.upper(check.name()).endsWith(SqlNames.upper(FITS + name));
     }
 }

@@ -109,8 +109,12 @@ final class Indexes {
     boolean isConstraint(String index, String table) throws SQLException {
         return isOn(index, table)
                 && schema.definition("index", index)
-                        .filter(sql -> !sql.contains(NO_CONSTRAINT))
+                        .filter(Indexes::mayBeConstraint)
                         .isPresent();
+    }
+
+    static boolean mayBeConstraint(String definition) {
+        return !definition.contains(NO_CONSTRAINT);
     }
 
     /** Fails if a foreign key needs the index. */

@@ -21,13 +21,12 @@ import java.util.regex.Pattern;
  */
 record SearchPath(List<String> schemas, String alias) {
 
-    private static final String PUBLIC = "public";
+    static final String PUBLIC = "public";
     private static final String DEFAULT = "default";
 
     /** The second form is that of earlier releases, which recorded only other schemas than the default. */
-    static final String RECORD = "^CREATE \\w+ \"[^\"]*\" /\\* in schema (.*?) \\*/|CONSTRAINT \"in schema ([^\"]*)\"";
-
-    private static final Pattern RECORDED = Pattern.compile(RECORD);
+    private static final Pattern RECORDED =
+            Pattern.compile("^CREATE \\w+ \"[^\"]*\" /\\* in schema (.*?) \\*/|CONSTRAINT \"in schema ([^\"]*)\"");
 
     /** Returns the schema of a table or view; empty if it was imported, or created without the option. */
     static Optional<String> schemaOf(String definition) {
@@ -35,6 +34,20 @@ record SearchPath(List<String> schemas, String alias) {
         return found.find()
                 ? Optional.of(found.group(found.group(1) == null ? 2 : 1).toLowerCase(Locale.ROOT))
                 : Optional.empty();
+    }
+
+    /** Returns the name of the schema in which objects are created. */
+    String current() {
+        return schemas.isEmpty() || schemas.get(0).equals(PUBLIC) ? defaultName() : schemas.get(0);
+    }
+
+    /** Returns the name by which the program knows the schema of a table or view. */
+    String schemaNameOf(String definition) {
+        return schemaOf(definition).filter(name -> !name.equals(DEFAULT)).orElse(defaultName());
+    }
+
+    private String defaultName() {
+        return alias.isEmpty() ? PUBLIC : alias;
     }
 
     /** Returns what follows the name in a definition that replaces this one. */

@@ -23,6 +23,8 @@ import java.util.regex.Pattern;
  */
 final class Sequences {
 
+    static final String NEXT_VALUE = "next_val";
+
     private static final Pattern DEFAULT = Pattern.compile("'nextval\\((.+)\\)'");
 
     /** The columns besides {@code next_val}. A sequence that Hibernate or an import has made gets them when it is altered. */
@@ -70,7 +72,7 @@ final class Sequences {
 
     private List<String> settingsOf(String name) throws SQLException {
         List<String> columns = schema.columns(name);
-        if (!columns.contains("next_val")) {
+        if (!columns.contains(NEXT_VALUE)) {
             throw new SQLSyntaxErrorException("no such sequence: " + name, "42S02");
         }
         return columns;

@@ -161,7 +161,7 @@ final class StatementParser {
         int start = in.start();
         in.expect("SELECT");
         boolean isDistinct = !in.accept("ALL") && in.accept("DISTINCT");
-        List<Item> items = in.list(this::item);
+        List<Item> items = in.sees("FROM") ? List.of() : in.list(this::item);
         Optional<From> from = in.after("FROM", this::from);
         Optional<Expression> where = where();
         List<Expression> grouping = new ArrayList<>();

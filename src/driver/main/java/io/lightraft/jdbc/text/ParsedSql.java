@@ -34,6 +34,7 @@ public final class ParsedSql {
     private static final int MAX_REWRITTEN = 16;
     private static final int NOT_COUNTED = -1;
     private static final Pattern SEQUENCE_CALL = Pattern.compile("(?i)nextval|currval|setval|next\\s+value");
+    private static final Pattern CATALOG = Pattern.compile("(?i)\\b(pg_|to_reg|information_schema)");
 
     /** The words before the name of a table or view that is defined. */
     private static final Pattern DEFINITION =
@@ -50,6 +51,7 @@ public final class ParsedSql {
     private volatile int parameterCount = NOT_COUNTED;
     private volatile @Nullable List<String> statements;
     private volatile @Nullable Boolean callsSequences;
+    private volatile @Nullable Boolean readsCatalogs;
     private volatile @Nullable InsertOrNot insert;
     private volatile @Nullable Set<String> tables;
     private volatile @Nullable Set<Integer> storedParameters;
@@ -250,6 +252,16 @@ public final class ParsedSql {
         if (known == null) {
             known = SEQUENCE_CALL.matcher(text).find();
             callsSequences = known;
+        }
+        return known;
+    }
+
+    /** Whether it may read one of PostgreSQL's catalogs. */
+    public boolean mayReadCatalogs() {
+        Boolean known = readsCatalogs;
+        if (known == null) {
+            known = CATALOG.matcher(text).find();
+            readsCatalogs = known;
         }
         return known;
     }
