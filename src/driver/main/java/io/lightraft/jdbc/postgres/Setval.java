@@ -19,7 +19,7 @@ final class Setval {
 
     private Setval() {}
 
-    /** Moves the FROM of {@code SELECT setval('s', max(id)) FROM t} into the arguments. Refuses other calls for rows. */
+    /** Moves the WITH and FROM of {@code SELECT setval('s', max(id)) FROM t} into the arguments. Refuses other calls for rows. */
     static String selfContained(String sql) throws SQLException {
         Optional<SyntaxTree> parsed =
                 MENTION.matcher(sql).find() ? SyntaxTree.parse(sql, Dialect.POSTGRESQL) : Optional.empty();
@@ -27,19 +27,20 @@ final class Setval {
             return sql;
         }
         SyntaxTree tree = parsed.get();
+        boolean hasWith = tree.root() instanceof Query outer && !outer.with().isEmpty();
         for (Select select : tree.root().all(Select.class)) {
             List<Call> calls = select.all(Call.class).stream()
                     .filter(call -> call.function().equals("SETVAL"))
                     .toList();
-            if (calls.isEmpty() || (select.from().isEmpty() && select.where().isEmpty())) {
+            if (calls.isEmpty()
+                    || (!hasWith && select.from().isEmpty() && select.where().isEmpty())) {
                 continue;
             } else if (tree.root() instanceof Query query
-                    && query.with().isEmpty()
                     && query.arms().equals(List.of(select))
                     && select.items().size() == 1
                     && calls.equals(List.of(select.items().get(0).value()))
                     && calls.get(0).arguments().size() > 1) {
-                return withSubqueries(tree, calls.get(0), select.items().get(0).span());
+                return withSubqueries(tree, select, calls.get(0));
             }
             throw new Refusal(tree.source(calls.get(0)), "Write SELECT setval(…) FROM …, with nothing else to select.");
         }
@@ -47,10 +48,13 @@ final class Setval {
     }
 
     /** The last row decides. Without a row the value is NULL, which changes nothing. */
-    private static String withSubqueries(SyntaxTree tree, Call call, Span item) {
+    private static String withSubqueries(SyntaxTree tree, Select select, Call call) {
+        Span item = select.items().get(0).span();
         List<Expression> arguments = call.arguments();
-        String rows = "SELECT %s AS value_, %s AS is_called_ %s"
+        String rows = "%sSELECT %s AS value_, %s AS is_called_ %s"
                 .formatted(
+                        tree.source(new Span(
+                                tree.root().span().start(), select.span().start())),
                         tree.source(arguments.get(1)),
                         arguments.size() > 2 ? tree.source(arguments.get(2)) : "TRUE",
                         tree.source(new Span(item.end(), tree.root().span().end())));

@@ -47,6 +47,7 @@ public final class Untranslated {
             new Construct("AS \\( (INSERT|UPDATE|DELETE)", "Run it as a statement of its own."),
             new Construct("ON CONFLICT ON CONSTRAINT", "List the key's columns: ON CONFLICT (a, b)."),
             new Construct("MERGE INTO", "Write INSERT … ON CONFLICT (key) DO UPDATE."),
+            new Construct("LAST_VALUE FROM", "Write currval('name') for the last value of a sequence."),
             new Construct("START TRANSACTION", "Write BEGIN."),
             new Construct("FETCH (FIRST|NEXT)", "Write LIMIT."),
             new Construct("ILIKE", "Write lower(x) LIKE lower(pattern)."),
