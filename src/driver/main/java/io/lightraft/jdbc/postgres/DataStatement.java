@@ -23,6 +23,7 @@ import io.lightraft.jdbc.syntax.Syntax.Query;
 import io.lightraft.jdbc.syntax.Syntax.Table;
 import io.lightraft.jdbc.syntax.Syntax.Update;
 import io.lightraft.jdbc.syntax.SyntaxTree;
+import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.text.IndexedExpressions;
 import io.lightraft.jdbc.text.QueryColumns;
 import io.lightraft.jdbc.text.TableColumn;
@@ -36,6 +37,7 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** A query or a change of rows, while it is rewritten. */
@@ -343,6 +345,15 @@ final class DataStatement implements Expressions.Context {
             values.add(out.sql(value));
         }
         return SequenceCalls.written(call.function(), sequence, sequenceCalls.size(), values);
+    }
+
+    @Override
+    public Optional<String> sequenceOf(String table, String column) throws SQLException {
+        return catalog.definitions(table).stream()
+                .flatMap(definition -> Optional.ofNullable(CreateTable.parse(definition)).stream())
+                .findFirst()
+                .flatMap(found -> found.findColumn(column))
+                .flatMap(Sequences::of);
     }
 
     @Override

@@ -69,6 +69,9 @@ final class Expressions {
         /** Returns what stands for a call of {@code nextval}, {@code currval} or {@code setval}. */
         String sequenceCall(Call call, String sequence) throws SQLException;
 
+        /** Returns the sequence from which the default of a column draws. */
+        Optional<String> sequenceOf(String table, String column) throws SQLException;
+
         /** Whether an index may have the expression as it is written, so that it must stay. */
         boolean mayBeIndexed(Expression value) throws SQLException;
 
@@ -744,7 +747,10 @@ final class Expressions {
             name = cast.value().bare();
         }
         if (name instanceof Call serial && serial.function().equals("PG_GET_SERIAL_SEQUENCE")) {
-            return ObjectNames.of(new Cursor(text(argument(serial, 0))).name(), text(argument(serial, 1)), "seq");
+            String table = new Cursor(text(argument(serial, 0))).name();
+            String column = text(argument(serial, 1));
+            // An imported key has no default.
+            return context.sequenceOf(table, column).orElse(ObjectNames.of(table, column, "seq"));
         }
         return new Cursor(text(name)).name();
     }

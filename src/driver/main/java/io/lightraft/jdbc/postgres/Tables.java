@@ -329,6 +329,13 @@ final class Tables {
         }
 
         @Override
+        public Optional<String> sequenceOf(String table, String column) throws SQLException {
+            return schema.findTable(table)
+                    .flatMap(found -> found.findColumn(column))
+                    .flatMap(Sequences::of);
+        }
+
+        @Override
         public boolean mayBeIndexed(Expression value) {
             return isIndexed;
         }
