@@ -174,6 +174,8 @@ final class Expressions {
             compare(in, sides, "IN");
         } else if (node instanceof Unary unary && unary.operator().endsWith("NULL")) {
             group(unary.operand(), unary.operator());
+        } else if (node instanceof Unary unary && unary.operator().equals("~") && unary.operand() instanceof Binary) {
+            out.wrap(unary.operand(), "(", ")");
         } else if (node instanceof Case choice) {
             if (choice.operand().isPresent()) {
                 compare(

@@ -7,7 +7,16 @@ public enum Dialect {
 
     static final int NONE = 0;
     static final int NOT = 3;
-    static final int SIGN = 14;
+    private static final int SIGN = 14;
+
+    /** Returns how tightly a prefix operator binds. To PostgreSQL, {@code ~a + 1} is {@code ~(a + 1)}. */
+    int prefixPrecedence(String operator) {
+        return switch (operator) {
+            case "NOT" -> NOT;
+            case "~" -> this == SQLITE ? SIGN : precedence(operator);
+            default -> SIGN;
+        };
+    }
 
     /** Returns how tightly an infix or postfix operator binds, or 0 if the word is none. */
     public int precedence(String operator) {

@@ -101,9 +101,13 @@ final class ExpressionParser {
                 return new Like(in.since(start), left, isNegated, operator, pattern, escape);
             }
             default -> {
+                // To PostgreSQL, a IS NULL = b is (a IS NULL) = b. SQLite takes any operand after IS.
+                boolean isPostfix = dialect == Dialect.POSTGRESQL
+                        && operator.equals("IS")
+                        && in.seesAny(in.sees("NOT") ? 1 : 0, "NULL", "TRUE", "FALSE");
                 String spelling = restOfOperator(operator);
                 Span place = in.since(operatorStart);
-                Expression right = above(level);
+                Expression right = isPostfix ? operand() : above(level);
                 return new Binary(in.since(start), left, spelling, place, right);
             }
         }
@@ -180,7 +184,7 @@ final class ExpressionParser {
         if (isSign && in.peek(0).kind() == Kind.NUMBER && !in.word(1).equals("::")) {
             return number(start, operator);
         }
-        Expression operand = above(operator.equals("NOT") ? Dialect.NOT : Dialect.SIGN);
+        Expression operand = above(dialect.prefixPrecedence(operator));
         return new Unary(in.since(start), operator, operand);
     }
 

@@ -100,6 +100,32 @@ class ExpressionsAsOnPostgresTests {
     }
 
     @Test
+    void operatorsWithoutParenthesesGroupAsOnPostgres() throws SQLException {
+        SoftAssertions softly = new SoftAssertions();
+        try (OneNode node = OneNode.shared();
+                Connection postgres = DriverManager.getConnection(server.newDatabase());
+                Connection lightraft = node.connect(OPTION)) {
+            for (long seed : Seeds.upTo(20)) {
+                NestedStatements statements = new NestedStatements(seed, /* hasFurtherForms= */ false);
+                createTables(statements, postgres, lightraft);
+                int valid = 0;
+                for (int i = 0; i < STATEMENTS; i++) {
+                    Generated statement = statements.nextChain();
+                    Reader reader = asFirstTyped();
+                    if (answer(postgres, statement, reader) instanceof Rows expected) {
+                        valid++;
+                        softly.assertThat(answer(lightraft, statement, reader))
+                                .as("-Dseeds=%d: %s", seed, statement)
+                                .isEqualTo(expected);
+                    }
+                }
+                softly.assertThat(valid).as("-Dseeds=%d: valid queries", seed).isGreaterThan(STATEMENTS / 4);
+            }
+        }
+        softly.assertAll();
+    }
+
+    @Test
     void otherGettersGoByTheTypeOfAComputedResultToo() throws SQLException {
         Generated texts = new Generated(
                 "SELECT sum(price), min(price), sum(price * 0.1 + 0.2), round(sum(price)), max(n)::numeric(8, 2) FROM a",

@@ -55,6 +55,19 @@ final class NestedStatements {
                     + ";(({I}, {D}) > ({I}, {D}));({I} NOT IN (SELECT n FROM b));({I} = ANY (ARRAY[1, 2]))"
                     + ";({S} LIKE '%n' ESCAPE '!');({M} < {I});coalesce({B}, 'f')"));
 
+    /** Operators without parentheses, by the type that they have if their operands hold together. */
+    private static final List<List<String>> CHAINS = List.of(
+            forms("{I} + {I};{I} - {I};{I} * {I};{I} / 2;{I} % 3;- {I};~ {I};{I} & {I};{I} | {I};{B}::int"),
+            forms("{M} + {M};{M} * {I};- {M};{I}::numeric(12, 2)"),
+            forms("{D} + {I};{D} - 1;{T}::date"),
+            forms("{T} + interval '1 day';{D}::timestamp;{T} - {I} * interval '12 hours'"),
+            forms("{S} || {S};{S} || {I};{I} || {S};{B} || {S};{I}::text;{S} COLLATE \"C\""),
+            forms("{I} = {I};{I} <> {I};{M} < {M};{D} >= {T};{S} = {S};{B} = {B};{B} <> {B};{B} < {B};NOT {B}"
+                    + ";{B} AND {B};{B} OR {B};{I} IS NULL;{S} IS NOT NULL;{B} IS NULL;{D} ISNULL;{B} NOTNULL"
+                    + ";{B} IS TRUE;{B} IS NOT FALSE;{I} IS DISTINCT FROM {I};{B} IS NOT DISTINCT FROM {B}"
+                    + ";{B} IS DISTINCT FROM NULL;{I} BETWEEN {I} AND {I};{B} NOT BETWEEN {B} AND {B};{I} IN ({I}, 2)"
+                    + ";{B} NOT IN ({B});{S} LIKE {S};{S} NOT LIKE {S} ESCAPE '!'"));
+
     private static final List<String> FOR_ANY_TYPE =
             forms("coalesce({X}, {X});coalesce({X});CASE WHEN {B} THEN {X} ELSE {X} END;nullif({X}, {X})");
 
@@ -135,6 +148,19 @@ final class NestedStatements {
         isGrouped = false;
         return new Generated(
                 random.nextBoolean() ? rows : "SELECT * FROM (" + rows + ") v WHERE it IS NOT NULL", List.of());
+    }
+
+    /** Returns a query whose meaning only the precedence of its operators tells. Its types may not match. */
+    Generated nextChain() {
+        return new Generated("SELECT x.id, " + chain(oneOf(List.of(0, 4, 5, 5, 5)), 3) + " FROM a x", List.of());
+    }
+
+    private String chain(int type, int depth) {
+        if (depth <= 0) {
+            return random.nextInt(4) == 0 ? oneOf(CONSTANTS.get(type)) : "x." + NAMES.get(type);
+        }
+        return HOLE.matcher(oneOf(CHAINS.get(type)))
+                .replaceAll(hole -> chain(TYPES.indexOf(hole.group(1)), depth - 1 - random.nextInt(3)));
     }
 
     private String expression(int type, int depth) {
