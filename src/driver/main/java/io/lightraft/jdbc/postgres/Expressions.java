@@ -497,11 +497,19 @@ final class Expressions {
         } else if (isNoNumber(left) || isNoNumber(right)) {
             throw refusal(
                     operation, "Only numbers can be computed with. For JSON, use a function such as json_remove.");
-        } else if (type.is(Kind.DECIMAL) && operator.equals("/") && (isDefinition || types.hasLongSum(operation))) {
-            out.replace(operation.operatorSpan(), "* 1.0 /"); // SQLite holds 5.00 as an integer
+        } else if (operator.equals("/") && mayDivideIntegers(operation)) {
+            out.replace(operation.operatorSpan(), "* 1.0 /");
         } else if (type.is(Kind.DECIMAL) && operator.equals("%") && !context.mayBeIndexed(operation)) {
             remainder(operation);
         }
+    }
+
+    /** SQLite holds 5.00 as an integer, and the 2 of {@code coalesce(rate, 2)}. {@code types=declared} sees to decimals. */
+    private boolean mayDivideIntegers(Binary division) throws SQLException {
+        DataType type = types.of(division);
+        return type.is(Kind.DECIMAL)
+                ? isDefinition || types.hasLongSum(division)
+                : type.is(Kind.FLOAT) && !context.mayBeIndexed(division);
     }
 
     /** SQLite would read these as 0, or a date as its year. */
