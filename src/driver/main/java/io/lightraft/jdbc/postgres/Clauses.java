@@ -3,7 +3,6 @@ package io.lightraft.jdbc.postgres;
 import io.lightraft.jdbc.syntax.Expression;
 import io.lightraft.jdbc.syntax.Expression.Call;
 import io.lightraft.jdbc.syntax.Expression.Cast;
-import io.lightraft.jdbc.syntax.Expression.Reference;
 import io.lightraft.jdbc.syntax.Expression.Subquery;
 import io.lightraft.jdbc.syntax.Expression.Unary;
 import io.lightraft.jdbc.syntax.Names;
@@ -75,7 +74,7 @@ final class Clauses {
         }
     }
 
-    /** Returns "" unless the item has no alias, and is a call, EXISTS, a cast with {@code ::}, or a subquery of one. */
+    /** Returns "" unless the item has no alias, and is a call, EXISTS, a cast, or a subquery of one. */
     static String label(Item item) {
         Expression value = item.value();
         if (item.alias().isPresent()) {
@@ -85,8 +84,7 @@ final class Clauses {
         } else if (value instanceof Subquery rows && rows.query().arms().get(0) instanceof Select select) {
             return select.items().stream().findFirst().map(Clauses::label).orElse("");
         }
-        boolean isNamed = value instanceof Call
-                || (value instanceof Cast cast && !cast.isStandard() && cast.value() instanceof Reference);
+        boolean isNamed = value instanceof Call || value instanceof Cast;
         return isNamed ? Names.label(value).toLowerCase(Locale.ROOT) : "";
     }
 
