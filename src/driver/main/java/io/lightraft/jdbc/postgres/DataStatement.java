@@ -15,11 +15,13 @@ import io.lightraft.jdbc.syntax.Fragment;
 import io.lightraft.jdbc.syntax.Names;
 import io.lightraft.jdbc.syntax.Rewriter;
 import io.lightraft.jdbc.syntax.Span;
+import io.lightraft.jdbc.syntax.Expression.Star;
 import io.lightraft.jdbc.syntax.Syntax;
 import io.lightraft.jdbc.syntax.Syntax.From;
 import io.lightraft.jdbc.syntax.Syntax.Item;
 import io.lightraft.jdbc.syntax.Syntax.NamedQuery;
 import io.lightraft.jdbc.syntax.Syntax.Query;
+import io.lightraft.jdbc.syntax.Syntax.Select;
 import io.lightraft.jdbc.syntax.Syntax.Table;
 import io.lightraft.jdbc.syntax.Syntax.Update;
 import io.lightraft.jdbc.syntax.SyntaxTree;
@@ -94,6 +96,7 @@ final class DataStatement implements Expressions.Context {
         IdentityHashMap<Syntax, List<TableColumn>> storedQueries = new IdentityHashMap<>();
         writes.values.forEach(stored -> storedValues.put(stored.value(), stored.column()));
         for (Writes.StoredQuery stored : writes.queries) {
+            requireOrderOfStars(stored.query());
             List<Names.Column> row = names.columns(stored.query());
             if (row.size() == stored.columns().size()) { // otherwise a star has hidden the positions
                 storedQueries.put(stored.query(), stored.columns());
@@ -146,6 +149,17 @@ final class DataStatement implements Expressions.Context {
             out.wrap(update.assignments().get(update.assignments().size() - 1), "", " FROM (SELECT 1)");
         }
         return out.sql();
+    }
+
+    /** The values would go into other columns than in PostgreSQL. */
+    private void requireOrderOfStars(Query stored) throws SQLException {
+        for (Syntax arm : stored.arms()) {
+            for (Item item : arm instanceof Select select ? select.items() : List.<Item>of()) {
+                if (item.value() instanceof Star star && !names.hasPostgresOrder(star)) {
+                    throw new Refusal(tree.source(arm), "List the columns in place of *, as USING changes their order.");
+                }
+            }
+        }
     }
 
     /** Returns the dates that an arm of a UNION selects where another has a timestamp. */

@@ -24,7 +24,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -305,8 +304,34 @@ public final class Names {
         return all;
     }
 
+    /** Whether PostgreSQL gives a star the same columns. It puts those of each USING or NATURAL first. */
+    public boolean hasPostgresOrder(Star star) throws SQLException {
+        Scope scope = scopes.get(star);
+        List<Column> all = new ArrayList<>();
+        int first = 0;
+        for (Relation relation : scope == null || !star.table().isEmpty() ? List.<Relation>of() : scope.relations) {
+            if (relation.join != null && relation.join.words().contains(",")) {
+                first = all.size();
+            }
+            List<Column> left = List.copyOf(all.subList(first, all.size()));
+            List<String> shared = new ArrayList<>(joinedBy(relation, left));
+            shared.retainAll(keys(columns(relation.source)));
+            if (!keys(left).stream().limit(shared.size()).toList().equals(shared)) {
+                return false;
+            }
+            columns(relation.source).stream()
+                    .filter(column -> !shared.contains(Name.key(column.name)))
+                    .forEach(all::add);
+        }
+        return true;
+    }
+
+    private static List<String> keys(List<Column> columns) {
+        return columns.stream().map(column -> Name.key(column.name)).toList();
+    }
+
     private static Set<String> joinedBy(Relation relation, List<Column> earlier) {
-        Set<String> keys = new HashSet<>();
+        Set<String> keys = new LinkedHashSet<>();
         if (relation.join != null && relation.join.isNatural()) {
             earlier.forEach(column -> keys.add(Name.key(column.name)));
         } else if (relation.join != null) {
@@ -437,7 +462,7 @@ public final class Names {
         for (Join join : from.joins()) {
             List<Column> own = columns(join.source());
             Set<String> shared = joinedBy(new Relation("", join.source(), join), earlier);
-            shared.retainAll(own.stream().map(column -> Name.key(column.name)).toList());
+            shared.retainAll(keys(own));
             earlier.addAll(own);
             earlier.stream()
                     .filter(column -> shared.contains(Name.key(column.name)))

@@ -239,6 +239,23 @@ class MigrationsTests {
                 .hasMessageContaining("no schemas");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"JOIN", "LEFT JOIN"})
+    void aStarIsStoredOnlyIfItsJoinKeepsTheOrderOfTheColumns(String join) {
+        db.execute("""
+                CREATE TABLE a(id int, k int); CREATE TABLE b(k int, v int); CREATE TABLE copied(x int, y int, z int);
+                INSERT INTO a VALUES(1, 7); INSERT INTO b VALUES(7, 9)""");
+
+        for (String sources : List.of("a %s b USING (k)", "a NATURAL %s b")) {
+            assertThatThrownBy(() -> db.execute("INSERT INTO copied SELECT * FROM " + sources.formatted(join)))
+                    .hasMessageContaining("List the columns");
+        }
+        db.execute("INSERT INTO copied SELECT * FROM b " + join + " a USING (k)");
+        db.execute("INSERT INTO copied SELECT * FROM b NATURAL " + join + " a");
+
+        assertThat(column("SELECT x || y || z FROM copied")).containsExactly("791", "791");
+    }
+
     @Test
     void setSchemaCountsAsThePath() throws SQLException {
         db.execute("CREATE TABLE ours(n int)");
