@@ -23,6 +23,7 @@ record SearchPath(List<String> schemas, String alias) {
 
     static final String PUBLIC = "public";
     private static final String DEFAULT = "default";
+    private static final String SEPARATOR = ", ";
 
     /** The second form is that of earlier releases, which recorded only other schemas than the default. */
     private static final Pattern RECORDED =
@@ -30,6 +31,11 @@ record SearchPath(List<String> schemas, String alias) {
 
     /** Returns the schema of a table or view; empty if it was imported, or created without the option. */
     static Optional<String> schemaOf(String definition) {
+        return recordedIn(definition).map(path -> path.split(SEPARATOR, -1)[0]);
+    }
+
+    /** Returns the path under which an object was created. PostgreSQL takes the first schema of it that exists. */
+    private static Optional<String> recordedIn(String definition) {
         Matcher found = RECORDED.matcher(definition);
         return found.find()
                 ? Optional.of(found.group(found.group(1) == null ? 2 : 1).toLowerCase(Locale.ROOT))
@@ -52,13 +58,13 @@ record SearchPath(List<String> schemas, String alias) {
 
     /** Returns what follows the name in a definition that replaces this one. */
     static String commentOf(String definition) {
-        return schemaOf(definition).map(SearchPath::comment).orElse(" ");
+        return recordedIn(definition).map(SearchPath::comment).orElse(" ");
     }
 
     /** Returns what follows the name in a new object's definition. */
     String commentFor(Name created) {
-        String first = schemas.isEmpty() || schemas.get(0).equals(PUBLIC) ? DEFAULT : schemas.get(0);
-        return comment(created.schema().isEmpty() ? first : created.schema());
+        String path = schemas.isEmpty() || schemas.get(0).equals(PUBLIC) ? DEFAULT : String.join(SEPARATOR, schemas);
+        return comment(created.schema().isEmpty() ? path : created.schema());
     }
 
     private static String comment(String schema) {
@@ -91,9 +97,11 @@ record SearchPath(List<String> schemas, String alias) {
         } else if (actual.equals(DEFAULT)) {
             return searchesDefault || !isConditional;
         }
+        List<String> possible =
+                isConditional ? List.of(actual) : List.of(recordedIn(definition).orElseThrow().split(SEPARATOR));
         return usesDefault
                 ? !isConditional || actual.equals(PUBLIC) || actual.equals(alias)
-                : searched.contains(actual);
+                : possible.stream().anyMatch(searched::contains);
     }
 
     private static boolean isPlainTable(String definition) {

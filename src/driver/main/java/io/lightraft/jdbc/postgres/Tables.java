@@ -35,6 +35,8 @@ final class Tables {
         void apply(TableEdit edit) throws SQLException;
     }
 
+    private static final String TEMPORARY = "pg_temp";
+
     final Schema schema;
     final Sequences sequences;
     final Enums enums;
@@ -65,7 +67,7 @@ final class Tables {
         if (schema.rows("SELECT 1 FROM sqlite_temp_schema WHERE name = ? COLLATE NOCASE", name.name())
                 .isEmpty()) {
             return exists(name, path, isConditional);
-        } else if (!name.schema().matches("(?i)|pg_temp")) {
+        } else if (!name.schema().matches("(?i)|" + TEMPORARY)) {
             throw new Refusal(
                     name.schema() + "." + name.name(),
                     "Lightraft has no schemas, and a TEMP object has this name. Drop that first.");
@@ -83,6 +85,9 @@ final class Tables {
         List<String> definitions = schema.names("""
                 SELECT t.sql FROM sqlite_schema o JOIN sqlite_schema t ON t.name = o.tbl_name AND t.type <> 'trigger'
                 WHERE o.name = ? COLLATE NOCASE AND o.type <> 'trigger'""", name.name());
+        if (name.schema().equalsIgnoreCase(TEMPORARY)) { // only CREATE TABLE pg_temp.t makes a lasting table there
+            return definitions.stream().anyMatch(sql -> SearchPath.schemaOf(sql).equals(Optional.of(TEMPORARY)));
+        }
         for (String definition : definitions) {
             searched.check(name, definition, isConditional);
         }

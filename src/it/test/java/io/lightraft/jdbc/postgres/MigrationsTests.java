@@ -218,7 +218,7 @@ class MigrationsTests {
             strings = {
                 "DROP TABLE IF EXISTS public.theirs",
                 "DROP TABLE IF EXISTS theirs",
-                "DROP TABLE IF EXISTS pg_temp.ours",
+                "SET search_path TO audit, public; CREATE TABLE either(n int); DROP TABLE IF EXISTS public.either",
                 "BEGIN; CREATE TEMP TABLE ours(m int); DROP TABLE public.ours",
                 "CREATE TABLE IF NOT EXISTS theirs(m int)",
                 "CREATE OR REPLACE VIEW audit.v AS SELECT 2",
