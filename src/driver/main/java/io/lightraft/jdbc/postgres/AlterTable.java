@@ -191,7 +191,7 @@ final class AlterTable {
         if (constraint.kind().equals("PRIMARY")) {
             edit.completeKey();
         }
-        ObjectNames.assign(name, edit.table);
+        tables.nameConstraints(name, edit.table);
         if (constraint.kind().equals("CHECK")) {
             change().inPlace("ADD " + constraints.get(constraints.size() - 1).sql());
         } else {
@@ -230,7 +230,7 @@ final class AlterTable {
         if (column.has("PRIMARY")) {
             edit.completeKey();
         }
-        ObjectNames.assign(name, edit.table);
+        tables.nameConstraints(name, edit.table);
         change().added(column);
     }
 

@@ -45,17 +45,23 @@ final class ObjectNames {
         return name;
     }
 
-    /** Names the keys and checks that have no name. */
-    static void assign(String name, CreateTable table) throws SQLException {
+    /**
+     * Names the keys and checks that have no name.
+     *
+     * @param elsewhere whether another table has a constraint of that name
+     */
+    static void assign(String name, CreateTable table, Taken elsewhere) throws SQLException {
+        Taken taken = wanted -> table.allConstraints().stream().anyMatch(other -> SqlNames.same(other.name(), wanted))
+                || elsewhere.test(wanted);
         for (Column column : table.columns()) {
-            assign(name, table, column.constraints(), List.of(column.name()));
+            assign(name, table, column.constraints(), List.of(column.name()), taken);
         }
-        assign(name, table, table.constraints(), List.of());
+        assign(name, table, table.constraints(), List.of(), taken);
     }
 
-    private static void assign(String name, CreateTable table, List<Constraint> constraints, List<String> owner)
+    private static void assign(
+            String name, CreateTable table, List<Constraint> constraints, List<String> owner, Taken taken)
             throws SQLException {
-        Taken taken = wanted -> table.allConstraints().stream().anyMatch(other -> SqlNames.same(other.name(), wanted));
         for (int i = 0; i < constraints.size(); i++) {
             Constraint constraint = constraints.get(i);
             if (constraint.name().isEmpty() && constraint.kind().matches("PRIMARY|UNIQUE|FOREIGN|REFERENCES|CHECK")) {

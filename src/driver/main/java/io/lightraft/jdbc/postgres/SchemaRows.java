@@ -87,7 +87,7 @@ final class SchemaRows {
             }
         }
         for (Map.Entry<String, CreateTable> table : tables.entrySet()) {
-            ObjectNames.assign(table.getKey(), table.getValue());
+            ObjectNames.assign(table.getKey(), table.getValue(), elsewhere -> false);
             table.getValue().allConstraints().forEach(key -> addConstraint(table.getKey(), table.getValue(), key));
         }
     }

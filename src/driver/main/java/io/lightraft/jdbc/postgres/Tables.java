@@ -148,7 +148,7 @@ final class Tables {
                     .set(i, Constraint.of(edit.translate(table.constraints().get(i))));
         }
         edit.completeKey();
-        ObjectNames.assign(name.name(), table);
+        nameConstraints(name.name(), table);
         schema.run(table.sql());
         if (table.columns().stream().anyMatch(UpdateTimes::isMarked)) {
             UpdateTimes.createTrigger(this, name.name());
@@ -161,8 +161,17 @@ final class Tables {
     /** Begins to edit a table. Its constraints have the names that PostgreSQL would have given them. */
     TableEdit edit(String name) throws SQLException {
         CreateTable table = schema.table(name);
-        ObjectNames.assign(name, table);
+        nameConstraints(name, table);
         return new TableEdit(name, table, this);
+    }
+
+    /** A renamed table keeps the names of its constraints, so its successor gets others. */
+    void nameConstraints(String name, CreateTable table) throws SQLException {
+        ObjectNames.assign(
+                name,
+                table,
+                wanted -> schema.tablesWith("CONSTRAINT " + quote(wanted)).stream()
+                        .anyMatch(owner -> !SqlNames.same(owner, name)));
     }
 
     void rebuild(String name, Change change) throws SQLException {
