@@ -26,10 +26,9 @@ final class CatalogTypes implements Types.Columns {
     @Override
     public Typed typeOf(Names.Stored stored) throws SQLException {
         TableColumn column = catalog.columns(stored.table().name().text()).get(stored.index());
-        Optional<SyntaxTree> view =
-                known.containsKey(column) || !column.type().name().isEmpty()
-                        ? Optional.empty()
-                        : catalog.view(column.table());
+        Optional<SyntaxTree> view = known.containsKey(column) || !column.type().mayBeComputed()
+                ? Optional.empty()
+                : catalog.view(column.table());
         if (view.isPresent()) {
             Names names = catalog.names(view.get());
             List<Names.Column> row = names.columns(view.get().root());

@@ -227,11 +227,22 @@ public final class Compatibility {
      */
     public void interpret(ParsedSql sql, Session session) throws SQLException {
         sequenceUse.schemaChanged();
-        Statements.Queries queries = query -> {
-            if (callsSequences(ParsedSql.of(query))) {
-                throw new Refusal(query, "A view or CREATE TABLE … AS can't use a sequence. Use INSERT.");
+        Statements.Queries queries = new Statements.Queries() {
+            @Override
+            public String rewrite(String query) throws SQLException {
+                if (callsSequences(ParsedSql.of(query))) {
+                    throw new Refusal(query, "A view or CREATE TABLE … AS can't use a sequence. Use INSERT.");
+                }
+                return rewriting(query, Map.of())
+                        .from(cache.catalog(session))
+                        .sql
+                        .text();
             }
-            return rewriting(query, Map.of()).from(cache.catalog(session)).sql.text();
+
+            @Override
+            public List<DeclaredType> types(String query) throws SQLException {
+                return new ResultTypes(query, Map.of()).forCopy(cache.catalog(session));
+            }
         };
         try {
             new Statements(

@@ -13,6 +13,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 
 /**
  * Finds the types of a result's columns, since SQLite reports none for those that it computes. A nameless type leaves
@@ -25,6 +26,17 @@ record ResultTypes(String sql, Map<Integer, DataType> parameters) implements Tab
 
     @Override
     public List<DeclaredType> from(TableColumn.Catalog catalog) throws SQLException {
+        return ofColumns(catalog, ResultTypes::declared);
+    }
+
+    /** Returns the types for a table that holds the result. As in PostgreSQL, they have no length or scale. */
+    List<DeclaredType> forCopy(TableColumn.Catalog catalog) throws SQLException {
+        return ofColumns(
+                catalog, (typed, column) -> DeclaredType.of(typed.type().size().name()));
+    }
+
+    private List<DeclaredType> ofColumns(
+            TableColumn.Catalog catalog, BiFunction<Typed, Names.Column, DeclaredType> declared) throws SQLException {
         SyntaxTree tree = SyntaxTree.parse(sql, Dialect.POSTGRESQL).orElse(null);
         if (tree == null || ParsedSql.of(sql).firstWord().equals("EXPLAIN")) {
             return List.of();
@@ -33,7 +45,7 @@ record ResultTypes(String sql, Map<Integer, DataType> parameters) implements Tab
         Types types = new Types(names, new CatalogTypes(catalog), Dialect.POSTGRESQL, parameters);
         List<DeclaredType> row = new ArrayList<>();
         for (Names.Column column : names.columns(tree.root())) {
-            row.add(declared(types.typed(column), column));
+            row.add(declared.apply(types.typed(column), column));
         }
         return List.copyOf(row);
     }

@@ -7,6 +7,7 @@ import io.lightraft.jdbc.syntax.Syntax.Create;
 import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.text.CreateTable.Column;
 import io.lightraft.jdbc.text.SqlNames;
+import io.lightraft.jdbc.value.DeclaredType;
 import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
 import java.util.ArrayList;
@@ -18,9 +19,11 @@ import java.util.function.BiConsumer;
 /** Interprets the statements that define a schema. */
 final class Statements {
 
-    /** Rewrites a query. */
+    /** Works on a query in PostgreSQL's SQL. */
     interface Queries {
         String rewrite(String query) throws SQLException;
+
+        List<DeclaredType> types(String query) throws SQLException;
     }
 
     /** What changes nothing that a program could see in its rows. */
@@ -133,17 +136,25 @@ final class Statements {
         if (!words.accept("AS")) {
             tables.create(kind, name, words);
         } else if (!isTemporary) {
-            createTableAs(name, query(words));
+            createTableAs(name, words);
         } else { // a temporary table may hide one that its query reads
             schema.runTyped("CREATE " + kind + " " + quote(name.name()) + " AS " + query(words));
         }
     }
 
-    /** SQLite would erase the columns' types. A view shows them, with BLOB for a column of mixed values. */
-    private void createTableAs(Name table, String query) throws SQLException {
+    /** SQLite would erase the columns' types. A view shows those that aren't computed, with BLOB for mixed values. */
+    private void createTableAs(Name table, Cursor words) throws SQLException {
+        List<DeclaredType> inferred = queries.types(words.ahead().rest());
+        String query = query(words);
         schema.run("CREATE TEMP VIEW copied_rows AS " + query);
-        List<String> columns = schema.names(
-                "SELECT format('\"%w\" %s', name, nullif(type, 'BLOB')) FROM pragma_table_info('copied_rows')");
+        List<String> names = schema.columns("copied_rows");
+        List<String> shown = schema.names("SELECT iif(type = 'BLOB', '', type) FROM pragma_table_info('copied_rows')");
+        List<String> columns = new ArrayList<>();
+        for (int i = 0; i < names.size(); i++) {
+            String type = inferred.size() == names.size() ? inferred.get(i).name() : "";
+            boolean isInferred = DeclaredType.of(shown.get(i)).mayBeComputed() && !type.isEmpty();
+            columns.add(quote(names.get(i)) + " " + (isInferred ? type : shown.get(i)));
+        }
         schema.run("DROP VIEW temp.copied_rows");
         schema.run("CREATE TABLE " + tables.head(table) + "(" + String.join(", ", columns) + ")");
         schema.runTyped("INSERT INTO " + quote(table.name()) + " " + query);

@@ -188,7 +188,7 @@ final class ValueSources {
     private Set<Source> of(Names.Stored stored) throws SQLException {
         String table = stored.table().name().text();
         TableColumn column = catalog.columns(table).get(stored.index());
-        List<Set<Source>> ofView = column.type().name().isEmpty() ? ofView(table) : List.of();
+        List<Set<Source>> ofView = column.type().mayBeComputed() ? ofView(table) : List.of();
         return stored.index() < ofView.size() ? ofView.get(stored.index()) : Set.of(new FromColumn(column));
     }
 

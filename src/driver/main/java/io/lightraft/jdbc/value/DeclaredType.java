@@ -163,6 +163,11 @@ public record DeclaredType(String name, int precision, int scale) {
         return name.equals("NUM");
     }
 
+    /** Whether it may be what SQLite reports for a computed column of a view. */
+    public boolean mayBeComputed() {
+        return name.isEmpty() || isErased();
+    }
+
     /** Whether it is a date, time or UUID, which the driver writes as text of one form. */
     public boolean hasTextForm() {
         return hasTextFormOf(this);
