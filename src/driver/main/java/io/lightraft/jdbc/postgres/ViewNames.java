@@ -60,7 +60,10 @@ final class ViewNames {
 
     private void checkNaturalJoins(String column) throws SQLException {
         for (Syntax.From from : root.all(Syntax.From.class)) {
-            for (Join join : from.joins().stream().anyMatch(Join::isNatural) ? from.joins() : List.<Join>of()) {
+            // The results of a subquery keep their names.
+            boolean mayChange = from.joins().stream().anyMatch(Join::isNatural)
+                    && !mentionsIn(from).isEmpty();
+            for (Join join : mayChange ? from.joins() : List.<Join>of()) {
                 boolean isOther = !(join.source() instanceof Syntax.Table own
                         && own.name().is(table));
                 if (isOther
@@ -127,12 +130,16 @@ final class ViewNames {
         }
     }
 
-    private void expand(Star star, Select select) throws SQLException {
-        List<Syntax.Table> own = select.from().stream()
-                .flatMap(from -> from.insideOut(node -> !(node instanceof Syntax.Query)).stream())
+    /** Returns the places where the table itself is joined. */
+    private List<Syntax.Table> mentionsIn(Syntax.From from) {
+        return from.insideOut(node -> !(node instanceof Syntax.Query)).stream()
                 .filter(node -> node instanceof Syntax.Table read && read.name().is(table))
                 .map(Syntax.Table.class::cast)
                 .toList();
+    }
+
+    private void expand(Star star, Select select) throws SQLException {
+        List<Syntax.Table> own = select.from().map(this::mentionsIn).orElse(List.of());
         List<Column> columns = view.names().expand(star);
         if (columns.stream().flatMap(column -> stored(column).stream()).noneMatch(one -> own.contains(one.table()))) {
             return;
