@@ -47,7 +47,7 @@ final class Casts {
             case BOOLEAN, BYTES, ARRAY -> value.text().isPresent();
             case INTEGER -> from.is(Kind.DECIMAL, Kind.FLOAT);
             case DATE, TIME, TIMESTAMP -> from.isTemporal();
-            case TEXT -> from.is(Kind.BOOLEAN, Kind.DECIMAL, Kind.FLOAT, Kind.TIME, Kind.TIMESTAMP);
+            case TEXT -> from.is(Kind.BOOLEAN, Kind.DECIMAL, Kind.FLOAT, Kind.TIME, Kind.TIMESTAMP, Kind.BYTES);
             default -> false;
         };
         if (differs && to.is(Kind.INTEGER)) {
