@@ -144,6 +144,18 @@ class RowLockTests {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {7, 8, 9})
+    void lockedRowsAreCheckedWhenTheirHolderTakesTheWriteLock(int rules) {
+        try (ScriptedLeader leader = new ScriptedLeader(directory.resolve("leader.sqlite"), rules)) {
+            leader.create(TABLE, "INSERT INTO item VALUES(1, 5)");
+            Client holder = leader.client(BEGIN, "SELECT stock FROM item WHERE id = 1 FOR UPDATE");
+            leader.client("UPDATE item SET stock = 0");
+
+            assertThat(holder.ask("CREATE TABLE sold AS SELECT 5")).contains("a locked row of \"item\"");
+        }
+    }
+
     private void play(String file) throws IOException {
         play(Schedule.read(file));
     }

@@ -48,6 +48,7 @@ public final class Replayer {
 
     /** Runs and checks everything. The connection may have other transactions' writes. */
     public void replayAll() throws SQLException, TransactionEndedException {
+        record.addLockedRows(); // before version 9 of the rules, no node checks them later
         if (record.canMoveToNewSchema(connection)) {
             replayOrConflict(read -> true);
             record.moveToNewSchema(connection);
