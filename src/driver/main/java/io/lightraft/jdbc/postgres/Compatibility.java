@@ -83,7 +83,7 @@ public final class Compatibility {
                 if (tree.isEmpty()) {
                     return new Rewritten(ParsedSql.of(sql), Set.of(), Map.of());
                 }
-                DataStatement statement = new DataStatement(tree.get(), catalog, settings);
+                DataStatement statement = new DataStatement(Scopes.spellOut(tree.get(), catalog), catalog, settings);
                 return new Rewritten(
                         ParsedSql.of(statement.rewrite()),
                         Set.copyOf(statement.typedParameters),

@@ -37,10 +37,11 @@ record ResultTypes(String sql, Map<Integer, DataType> parameters) implements Tab
 
     private List<DeclaredType> ofColumns(
             TableColumn.Catalog catalog, BiFunction<Typed, Names.Column, DeclaredType> declared) throws SQLException {
-        SyntaxTree tree = SyntaxTree.parse(sql, Dialect.POSTGRESQL).orElse(null);
-        if (tree == null || ParsedSql.of(sql).firstWord().equals("EXPLAIN")) {
+        SyntaxTree written = SyntaxTree.parse(sql, Dialect.POSTGRESQL).orElse(null);
+        if (written == null || ParsedSql.of(sql).firstWord().equals("EXPLAIN")) {
             return List.of();
         }
+        SyntaxTree tree = Scopes.spellOut(written, catalog);
         Names names = catalog.names(tree);
         Types types = new Types(names, new CatalogTypes(catalog), Dialect.POSTGRESQL, parameters);
         List<DeclaredType> row = new ArrayList<>();

@@ -72,6 +72,7 @@ public final class Names {
         final List<Relation> relations = new ArrayList<>();
         final Map<String, NamedQuery> queries = new HashMap<>();
         final Map<String, Item> aliases = new HashMap<>();
+        final List<Expression> grouping = new ArrayList<>();
 
         Scope(@Nullable Scope outer) {
             this.outer = outer;
@@ -79,6 +80,8 @@ public final class Names {
     }
 
     private record Visit(Syntax node, Scope scope) {}
+
+    private static final String EXCLUDED = "EXCLUDED";
 
     private final Syntax root;
     private final Nesting nesting = new Nesting();
@@ -130,7 +133,7 @@ public final class Names {
             Scope row = addTarget(insert.table(), new Scope(named));
             visit(insert.returning(), row);
             Scope conflict = new Scope(row);
-            conflict.relations.add(new Relation("EXCLUDED", insert.table(), null));
+            conflict.relations.add(new Relation(EXCLUDED, insert.table(), null));
             visit(insert.upserts(), conflict);
         } else if (node instanceof Update update) {
             Scope row = enterWrite(update.table(), update.from(), with(update.with(), scope), update.returning());
@@ -167,6 +170,7 @@ public final class Names {
                 for (Item item : select.items()) {
                     item.alias().ifPresent(alias -> scope.aliases.putIfAbsent(alias.key(), item));
                 }
+                scope.grouping.addAll(select.grouping());
                 Scope withoutAliases = new Scope(outer);
                 withoutAliases.relations.addAll(scope.relations);
                 visit(select.items(), withoutAliases);
@@ -273,6 +277,35 @@ public final class Names {
                         .flatMap(column -> column.origins.stream())
                         .anyMatch(origin -> origin instanceof Selected selected
                                 && selected.value.span().equals(item.value().span()));
+    }
+
+    /** Whether a name means a query of WITH that isn't defined yet, although the clause doesn't say RECURSIVE. */
+    public boolean isAheadOfItsQuery(Table table) {
+        NamedQuery query = namedQueries.get(table);
+        return query != null
+                && !query.isRecursive()
+                && table.span().start() < query.span().end();
+    }
+
+    /**
+     * Returns the outer table whose column an alias hides from a name. PostgreSQL would take that column, unless the name
+     * is a whole term of GROUP BY or ORDER BY.
+     */
+    public Optional<String> ownerBehindAlias(Reference reference) throws SQLException {
+        if (!reference.name().qualifier().isEmpty() || orderedBy.containsKey(reference)) {
+            return Optional.empty();
+        }
+        String key = reference.name().key();
+        boolean isHidden = false;
+        for (Scope scope = scopes.get(reference); scope != null; scope = scope.outer) {
+            for (Relation relation : scope.relations) {
+                if (!relation.alias.equals(EXCLUDED) && find(relation.source, key) != null) {
+                    return isHidden && !relation.alias.isEmpty() ? Optional.of(relation.alias) : Optional.empty();
+                }
+            }
+            isHidden |= scope.aliases.containsKey(key) && !scope.grouping.contains(reference);
+        }
+        return Optional.empty();
     }
 
     private @Nullable Column find(Syntax source, String key) throws SQLException {

@@ -79,18 +79,18 @@ final class StatementParser {
         if (!in.accept("WITH")) {
             return List.of();
         }
-        in.accept("RECURSIVE");
-        return in.list(this::namedQuery);
+        boolean isRecursive = in.accept("RECURSIVE");
+        return in.list(() -> namedQuery(isRecursive));
     }
 
-    private NamedQuery namedQuery() throws SQLException {
+    private NamedQuery namedQuery(boolean isRecursive) throws SQLException {
         Name name = in.name();
         List<Name> columns = in.names();
         in.expect("AS");
         in.accept("NOT");
         in.accept("MATERIALIZED");
         Query query = subquery().query();
-        return new NamedQuery(in.since(name.span().start()), name, columns, query);
+        return new NamedQuery(in.since(name.span().start()), isRecursive, name, columns, query);
     }
 
     private Subquery subquery() throws SQLException {

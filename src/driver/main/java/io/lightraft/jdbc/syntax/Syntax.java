@@ -84,7 +84,7 @@ public sealed interface Syntax
     }
 
     /** A query of a WITH clause. */
-    record NamedQuery(Span span, Name name, List<Name> columns, Query query) implements Syntax {
+    record NamedQuery(Span span, boolean isRecursive, Name name, List<Name> columns, Query query) implements Syntax {
         @Override
         public List<Syntax> children() {
             return List.of(query);
