@@ -11,13 +11,13 @@ import io.lightraft.jdbc.syntax.Expression.Cast;
 import io.lightraft.jdbc.syntax.Expression.Literal;
 import io.lightraft.jdbc.syntax.Expression.Parameter;
 import io.lightraft.jdbc.syntax.Expression.Row;
+import io.lightraft.jdbc.syntax.Expression.Star;
 import io.lightraft.jdbc.syntax.Fragment;
 import io.lightraft.jdbc.syntax.Names;
 import io.lightraft.jdbc.syntax.Rewriter;
 import io.lightraft.jdbc.syntax.Span;
-import io.lightraft.jdbc.syntax.Expression.Star;
 import io.lightraft.jdbc.syntax.Syntax;
-import io.lightraft.jdbc.syntax.Syntax.From;
+import io.lightraft.jdbc.syntax.Syntax.Derived;
 import io.lightraft.jdbc.syntax.Syntax.Item;
 import io.lightraft.jdbc.syntax.Syntax.NamedQuery;
 import io.lightraft.jdbc.syntax.Syntax.Query;
@@ -69,6 +69,9 @@ final class DataStatement implements Expressions.Context {
     /** The parameters on whose types the SQL depends: in sums, beside dates, and in values that become integers. */
     final Set<Integer> typedParameters = new HashSet<>();
 
+    /** The parameters in WITH and in the subqueries of FROM that aren't among those yet. */
+    private final Set<Integer> namedParameters = new HashSet<>();
+
     /** The types to which parameters are cast, by their numbers. */
     final Map<Integer, DataType> castParameters = new HashMap<>();
 
@@ -88,6 +91,11 @@ final class DataStatement implements Expressions.Context {
         indexed = new IndexedExpressions(catalog);
         expressions = new Expressions(tree, names, types, this, casts);
         out = expressions.out;
+        for (Syntax node : tree.nodes()) {
+            if (node instanceof NamedQuery || node instanceof Derived) {
+                node.all(Parameter.class).forEach(parameter -> namedParameters.add(parameter.number()));
+            }
+        }
     }
 
     String rewrite() throws SQLException {
@@ -117,7 +125,7 @@ final class DataStatement implements Expressions.Context {
             expressions.rewrite(node);
             clauses.respell(node);
             if (node instanceof Cast cast && DataType.of(cast.type()).is(Kind.INTEGER)) {
-                noteIntegerParameters(cast);
+                noteParametersOf(cast);
             } else if (node instanceof Cast cast
                     && cast.value().bare() instanceof Parameter parameter
                     && tree.source(parameter).equals("?")) { // a numbered one may have other uses
@@ -156,7 +164,8 @@ final class DataStatement implements Expressions.Context {
         for (Syntax arm : stored.arms()) {
             for (Item item : arm instanceof Select select ? select.items() : List.<Item>of()) {
                 if (item.value() instanceof Star star && !names.hasPostgresOrder(star)) {
-                    throw new Refusal(tree.source(arm), "List the columns in place of *, as USING changes their order.");
+                    throw new Refusal(
+                            tree.source(arm), "List the columns in place of *, as USING changes their order.");
                 }
             }
         }
@@ -241,19 +250,20 @@ final class DataStatement implements Expressions.Context {
     private void noteParameters(List<Expression> values) throws SQLException {
         for (Expression value : values) {
             if (!(value.bare() instanceof Binary) && types.of(value).is(Kind.UNKNOWN)) {
-                value.all(Parameter.class).forEach(parameter -> typedParameters.add(parameter.number()));
+                noteParametersOf(value);
             }
         }
     }
 
-    private void noteIntegerParameters(Syntax value) {
-        if (!tree.parameters().isEmpty()) {
-            // One in a subquery or WITH may get there by a name.
-            boolean hasNames = !(value instanceof Parameter)
-                    && tree.root().children().stream()
-                            .anyMatch(child -> child instanceof NamedQuery || child instanceof From);
-            (hasNames ? tree.parameters() : value.all(Parameter.class))
-                    .forEach(parameter -> typedParameters.add(parameter.number()));
+    /** Notes those within a value, and those that may get there by a name. */
+    private void noteParametersOf(Syntax value) {
+        for (Syntax node : tree.parameters().isEmpty() ? List.<Syntax>of() : value.insideOut(any -> true)) {
+            if (node instanceof Parameter parameter) {
+                typedParameters.add(parameter.number());
+            } else if (node instanceof Expression.Reference || node instanceof Star) {
+                typedParameters.addAll(namedParameters);
+                namedParameters.clear();
+            }
         }
     }
 
@@ -263,7 +273,7 @@ final class DataStatement implements Expressions.Context {
             out.replace(value, defaultOf(column, value));
             return;
         } else if (type.is(Kind.INTEGER)) {
-            noteIntegerParameters(value);
+            noteParametersOf(value);
         }
         requireKnownDate(value, type);
         if (type.is(Kind.INTEGER) && mayHaveFraction(value)) {
@@ -306,7 +316,7 @@ final class DataStatement implements Expressions.Context {
                     isConverted ? DataType.UNKNOWN : types.typed(selected).type();
             conversions.add(value -> Fragment.plain(casts.assign(new Value(value, from), to)));
             if (to.is(Kind.INTEGER)) {
-                noteIntegerParameters(query);
+                noteParametersOf(query);
             }
         }
         QueryColumns.convert(query, conversions, out);

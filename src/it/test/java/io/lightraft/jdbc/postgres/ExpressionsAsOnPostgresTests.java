@@ -147,7 +147,7 @@ class ExpressionsAsOnPostgresTests {
     void aParameterHasTheTypeOfItsValue() throws SQLException {
         Map<Object, String> forms = Map.of(
                 LocalDate.of(2026, 3, 2),
-                "?;? + 1;(SELECT ?) - 1;coalesce(?, due) + n;coalesce(?, at);coalesce(?, due) = at",
+                "?;? + 1;due > ? - 30;(SELECT ?) - 1;coalesce(?, due) + n;coalesce(?, at);coalesce(?, due) = at",
                 LocalDateTime.of(2026, 3, 1, 0, 0),
                 "?;coalesce(?, due);coalesce(due, ?) = at;coalesce(coalesce(?, due), at);coalesce(?, due) BETWEEN due AND at",
                 LocalDateTime.of(2026, 3, 1, 12, 30),
@@ -165,10 +165,21 @@ class ExpressionsAsOnPostgresTests {
             createTables(new NestedStatements(1, /* hasFurtherForms= */ false), postgres, lightraft);
             for (Map.Entry<Object, String> value : forms.entrySet()) {
                 for (String form : value.getValue().split(";")) {
-                    Generated statement = new Generated("SELECT id, " + form + " FROM a", List.of(value.getKey()));
-                    softly.assertThat(answer(lightraft, statement, Reader.WITH_CLASSES))
-                            .as("%s", statement)
-                            .isEqualTo(answer(postgres, statement, Reader.WITH_CLASSES));
+                    String named = form.replace("?", "p.it");
+                    for (String sql : List.of(
+                            "SELECT id, " + form + " FROM a",
+                            "WITH p AS (SELECT ? AS it) SELECT id, " + named + " FROM a, p",
+                            "SELECT id, " + named + " FROM a, (VALUES (?)) AS p(it)")) {
+                        Generated statement = new Generated(sql, List.of(value.getKey()));
+                        Answer actual = answer(lightraft, statement, Reader.WITH_CLASSES);
+                        if (sql.contains("due + p.it")) { // only a bare parameter may be added to a date
+                            softly.assertThat(actual).as(sql).isInstanceOf(Failure.class);
+                        } else {
+                            softly.assertThat(actual)
+                                    .as("%s", statement)
+                                    .isEqualTo(answer(postgres, statement, Reader.WITH_CLASSES));
+                        }
+                    }
                 }
             }
         }
