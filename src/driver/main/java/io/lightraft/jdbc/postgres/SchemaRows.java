@@ -147,11 +147,11 @@ final class SchemaRows {
         String name = lower(constraint.name());
         if (constraint.isForeignKey()) {
             String parent = lower(constraint.parent());
-            CreateTable referenced = tables.get(parent);
-            boolean meansKey = referenced != null && constraint.parentColumns().isEmpty();
+            List<String> referenced = constraint.parentColumns();
+            CreateTable keyed = referenced.isEmpty() ? tables.get(parent) : null;
             add(Kind.CONSTRAINTS, schema, owner, name, "FOREIGN KEY", parent);
             addKeys(owner, name, table.columnsOf(constraint), "child");
-            addKeys(parent, name, meansKey ? names(referenced.primaryKey()) : constraint.parentColumns(), "parent");
+            addKeys(parent, name, keyed == null ? referenced : names(keyed.primaryKey()), "parent");
         } else if (constraint.kind().matches("PRIMARY|UNIQUE")) {
             add(Kind.OBJECTS, schema, owner, name, "i");
             add(Kind.CONSTRAINTS, schema, owner, name, constraint.kind().replace("PRIMARY", "PRIMARY KEY"), null);

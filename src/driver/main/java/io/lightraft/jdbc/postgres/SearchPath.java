@@ -97,8 +97,9 @@ record SearchPath(List<String> schemas, String alias) {
         } else if (actual.equals(DEFAULT)) {
             return searchesDefault || !isConditional;
         }
-        List<String> possible =
-                isConditional ? List.of(actual) : List.of(recordedIn(definition).orElseThrow().split(SEPARATOR));
+        List<String> possible = isConditional
+                ? List.of(actual)
+                : List.of(recordedIn(definition).orElseThrow().split(SEPARATOR, -1));
         return usesDefault
                 ? !isConditional || actual.equals(PUBLIC) || actual.equals(alias)
                 : possible.stream().anyMatch(searched::contains);
