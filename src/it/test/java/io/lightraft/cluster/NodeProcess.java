@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.awaitility.core.ConditionTimeoutException;
 
 /** A node in its own process. */
 final class NodeProcess {
@@ -79,10 +80,14 @@ final class NodeProcess {
 
     /** Waits until the node knows a leader and has caught up. */
     void awaitReady() {
-        await().atMost(START_TIMEOUT).until(() -> {
-            assertThat(process.isAlive()).as("node %d runs: %s", node, said()).isTrue();
-            return isReady();
-        });
+        try {
+            await().atMost(START_TIMEOUT).until(() -> {
+                assertThat(process.isAlive()).as("node %d runs: %s", node, said()).isTrue();
+                return isReady();
+            });
+        } catch (ConditionTimeoutException e) {
+            throw new AssertionError("node " + node + " is not ready: " + said(), e);
+        }
     }
 
     boolean isReady() {
