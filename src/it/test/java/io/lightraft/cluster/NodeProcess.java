@@ -82,7 +82,9 @@ final class NodeProcess {
     void awaitReady() {
         try {
             await().atMost(START_TIMEOUT).until(() -> {
-                assertThat(process.isAlive()).as("node %d runs: %s", node, said()).isTrue();
+                assertThat(process.isAlive())
+                        .as("node %d runs: %s", node, said())
+                        .isTrue();
                 return isReady();
             });
         } catch (ConditionTimeoutException e) {
