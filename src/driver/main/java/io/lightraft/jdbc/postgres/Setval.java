@@ -27,22 +27,22 @@ final class Setval {
             return sql;
         }
         SyntaxTree tree = parsed.get();
-        boolean hasWith = tree.root() instanceof Query outer && !outer.with().isEmpty();
         for (Select select : tree.root().all(Select.class)) {
             List<Call> calls = select.all(Call.class).stream()
                     .filter(call -> call.function().equals("SETVAL"))
                     .toList();
-            if (calls.isEmpty()
-                    || (!hasWith && select.from().isEmpty() && select.where().isEmpty())) {
-                continue;
-            } else if (tree.root() instanceof Query query
+            boolean hasRows = select.from().isPresent() || select.where().isPresent();
+            if (tree.root() instanceof Query query
+                    && (hasRows || !query.with().isEmpty())
                     && query.arms().equals(List.of(select))
                     && select.items().size() == 1
                     && calls.equals(List.of(select.items().get(0).value()))
                     && calls.get(0).arguments().size() > 1) {
                 return withSubqueries(tree, select, calls.get(0));
+            } else if (hasRows && !calls.isEmpty()) {
+                throw new Refusal(
+                        tree.source(calls.get(0)), "Write SELECT setval(…) FROM …, with nothing else to select.");
             }
-            throw new Refusal(tree.source(calls.get(0)), "Write SELECT setval(…) FROM …, with nothing else to select.");
         }
         return sql;
     }
