@@ -32,6 +32,7 @@
     <module>src/importer</module>
     <module>src/core</module>
     <module>src/server</module>
+    <module>src/sqlite-jdbc</module>
     <module>src/starter</module>
     <module>src/it</module>
     <module>src/lint</module>

@@ -24,6 +24,15 @@
       <groupId>io.lightraft</groupId>
       <artifactId>lightraft-core</artifactId>
       <version>${project.version}</version>
+      <exclusions>
+        <exclusion><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId></exclusion>
+      </exclusions>
+    </dependency>
+    <!-- The SQLite that we test, under a name whose version the application's build doesn't manage. -->
+    <dependency>
+      <groupId>io.lightraft</groupId>
+      <artifactId>lightraft-sqlite-jdbc</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>io.lightraft</groupId>

@@ -29,6 +29,7 @@ public final class OtherProject {
         install("lightraft-raft");
         install("lightraft-node");
         install("lightraft-sqlite");
+        install("lightraft-sqlite-jdbc");
         install("lightraft-core");
         install("lightraft-jdbc");
         version = install("lightraft-spring-boot-starter");
