@@ -10,6 +10,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A proxy between the driver and a node. It drops the answer to one request that the node has executed. */
@@ -56,6 +57,9 @@ final class LossyProxy implements Closeable {
 
     /** The answer to every other request, as from a load balancer with one dead node of two. Null passes all on. */
     volatile @Nullable String forDeadNode;
+
+    /** Gets all bytes that clients send, before the node does. */
+    volatile Consumer<byte[]> listener = bytes -> {};
 
     private final AtomicInteger turn = new AtomicInteger();
 
@@ -110,7 +114,8 @@ final class LossyProxy implements Closeable {
             boolean upgraded = false;
             for (int count = in.read(bytes); count >= 0; count = in.read(bytes)) {
                 String request = new String(bytes, 0, count, ISO_8859_1);
-                String dead = forDeadNode;
+                listener.accept(request.getBytes(ISO_8859_1));
+String dead = forDeadNode;
                 if (dead != null && turn.getAndIncrement() % 2 == 0) {
                     client.getOutputStream().write(dead.getBytes(ISO_8859_1));
                     continue;

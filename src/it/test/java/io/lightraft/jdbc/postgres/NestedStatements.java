@@ -11,11 +11,11 @@ import java.util.regex.Pattern;
  * Generates queries and writes in PostgreSQL's SQL, with nested expressions and correlated subqueries. It uses only two
  * aliases, so that they hide each other. Its usual forms avoid the differences that the manual lists.
  */
-final class NestedStatements {
+public final class NestedStatements {
 
-    record Generated(String sql, List<Object> values) {}
+    public record Generated(String sql, List<Object> values) {}
 
-    static final String COLUMNS =
+    public static final String COLUMNS =
             "(id int PRIMARY KEY, n int, price numeric(12, 2), due date, at timestamp, name text, paid boolean)";
 
     private static final String TYPES = "IMDTSB";
@@ -88,7 +88,7 @@ final class NestedStatements {
     /** Whether it can have aggregates of the alias g. */
     private boolean isGrouped;
 
-    NestedStatements(long seed, boolean hasFurtherForms) {
+    public NestedStatements(long seed, boolean hasFurtherForms) {
         random = new Random(new Random(seed).nextLong());
         this.hasFurtherForms = hasFurtherForms;
     }
@@ -101,13 +101,13 @@ final class NestedStatements {
         return choices.get(random.nextInt(choices.size()));
     }
 
-    String row(int id) {
+    public String row(int id) {
         StringBuilder row = new StringBuilder("(" + id);
         CONSTANTS.forEach(constants -> row.append(", ").append(random.nextInt(8) == 0 ? "NULL" : oneOf(constants)));
         return row + ")";
     }
 
-    Generated next() {
+    public Generated next() {
         visible.clear();
         visible.add("x");
         int type = random.nextInt(TYPES.length());
@@ -138,7 +138,7 @@ final class NestedStatements {
     }
 
     /** Returns a query with deep expressions around aggregates. */
-    Generated nextGrouped() {
+    public Generated nextGrouped() {
         visible.clear();
         visible.add("x");
         isGrouped = true;
@@ -151,7 +151,7 @@ final class NestedStatements {
     }
 
     /** Returns a query whose meaning only the precedence of its operators tells. Its types may not match. */
-    Generated nextChain() {
+    public Generated nextChain() {
         return new Generated("SELECT x.id, " + chain(oneOf(List.of(0, 4, 5, 5, 5)), 3) + " FROM a x", List.of());
     }
 
