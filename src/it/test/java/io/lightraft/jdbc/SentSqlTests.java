@@ -36,7 +36,8 @@ class SentSqlTests {
     private static final Path RESOURCES = Path.of("src/it/test/resources/postgres");
     private static final String POSTGRESQL = "compatibility=postgresql";
     private static final int STATEMENTS = Integer.getInteger("sent.statements", 90);
-    private static final Pattern DATA_STATEMENT = Pattern.compile("(?is)\\(*(select|values|with|insert|update|delete)\\b.*");
+    private static final Pattern DATA_STATEMENT =
+            Pattern.compile("(?is)\\(*(select|values|with|insert|update|delete)\\b.*");
     private static final Pattern REQUEST = Pattern.compile("\\{\"baton\":.*?]}}(?=POST |\\z)", Pattern.DOTALL);
 
     /** Whether the driver looks up a table depends on its cache. */
@@ -61,7 +62,8 @@ class SentSqlTests {
 
     @Test
     void constructs() throws Exception {
-        for (String paragraph : Files.readString(RESOURCES.resolve("constructs.txt")).split("\n\n")) {
+        for (String paragraph :
+                Files.readString(RESOURCES.resolve("constructs.txt")).split("\n\n")) {
             withDatabase(POSTGRESQL, connection -> {
                 for (String line : paragraph.lines().skip(1).toList()) {
                     run(connection, line.replaceFirst("^! ", ""), List.of());
@@ -90,11 +92,15 @@ class SentSqlTests {
         }
     }
 
-    private void runNestedStatements(Connection connection, boolean generates, List<String> released) throws SQLException {
+    private void runNestedStatements(Connection connection, boolean generates, List<String> released)
+            throws SQLException {
         NestedStatements statements = new NestedStatements(1, /* hasFurtherForms= */ true);
         for (String table : List.of("a", "b")) {
             run(connection, "CREATE TABLE " + table + NestedStatements.COLUMNS, List.of());
-            run(connection, "INSERT INTO " + table + " VALUES (1, 2, 0.30, '2026-03-01', '2026-03-01 12:00:00', 'Ann', true)", List.of());
+            run(
+                    connection,
+                    "INSERT INTO " + table + " VALUES (1, 2, 0.30, '2026-03-01', '2026-03-01 12:00:00', 'Ann', true)",
+                    List.of());
         }
         connection.setAutoCommit(false);
         for (String sql : released) {
@@ -102,12 +108,11 @@ class SentSqlTests {
             connection.rollback();
         }
         for (int i = 0; generates && i < STATEMENTS; i++) {
-            NestedStatements.Generated next =
-                    switch (i % 6) {
-                        case 0 -> statements.nextGrouped();
-                        case 1 -> statements.nextChain();
-                        default -> statements.next();
-                    };
+            NestedStatements.Generated next = switch (i % 6) {
+                case 0 -> statements.nextGrouped();
+                case 1 -> statements.nextChain();
+                default -> statements.next();
+            };
             run(connection, next.sql(), next.values());
             connection.rollback();
         }
@@ -148,7 +153,11 @@ class SentSqlTests {
     }
 
     private void note(String what, Object text) {
-        record.append("    ").append(what).append(' ').append(text.toString().replace("\n", "\\n")).append('\n');
+        record.append("    ")
+                .append(what)
+                .append(' ')
+                .append(text.toString().replace("\n", "\\n"))
+                .append('\n');
     }
 
     private void noteRequests() {
@@ -156,7 +165,8 @@ class SentSqlTests {
             try {
                 Map<?, ?> json = (Map<?, ?>) JsonReader.parse(request.group().getBytes(UTF_8));
                 if (json.get("batch") instanceof Map<?, ?> batch) {
-                    ((List<?>) batch.get("steps")).forEach(step -> noteStatement((Map<?, ?>) ((Map<?, ?>) step).get("stmt")));
+                    ((List<?>) batch.get("steps"))
+                            .forEach(step -> noteStatement((Map<?, ?>) ((Map<?, ?>) step).get("stmt")));
                 }
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
@@ -170,7 +180,11 @@ class SentSqlTests {
             // The checksums would repeat each change of a definition in all statements.
             note("sends", sql.replaceAll("(?<==)\\p{XDigit}+(?= [^*']*\\*/)", ""));
             if (statement.get("args") instanceof List<?> values) {
-                note("with", values.stream().map(value -> ((Map<?, ?>) value).values()).toList());
+                note(
+                        "with",
+                        values.stream()
+                                .map(value -> ((Map<?, ?>) value).values())
+                                .toList());
             }
         }
     }
@@ -180,7 +194,8 @@ class SentSqlTests {
         List<String> columns = new ArrayList<>();
         for (int i = 1; i <= result.getMetaData().getColumnCount(); i++) {
             Object value = hasRow ? result.getObject(i) : null;
-            columns.add(result.getMetaData().getColumnLabel(i) + (value == null ? "" : ": " + value.getClass().getSimpleName()));
+            columns.add(result.getMetaData().getColumnLabel(i)
+                    + (value == null ? "" : ": " + value.getClass().getSimpleName()));
         }
         note("gives", columns);
     }
@@ -188,7 +203,8 @@ class SentSqlTests {
     private void noteDefinitions(Connection connection) throws SQLException {
         List<String> now = new ArrayList<>();
         try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery("SELECT sql FROM sqlite_schema WHERE sql NOT NULL AND name NOT GLOB 'sqlite_*' ORDER BY name")) {
+                ResultSet rows = statement.executeQuery(
+                        "SELECT sql FROM sqlite_schema WHERE sql NOT NULL AND name NOT GLOB 'sqlite_*' ORDER BY name")) {
             while (rows.next()) {
                 now.add(rows.getString(1));
             }
