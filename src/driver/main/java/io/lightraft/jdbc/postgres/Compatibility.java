@@ -79,11 +79,13 @@ public final class Compatibility {
         @Override
         public Rewritten from(TableColumn.Catalog catalog) throws SQLException {
             try {
-                Optional<SyntaxTree> tree = Expressions.parse(Setval.selfContained(sql), /* isDefinition= */ false);
-                if (tree.isEmpty()) {
+                ParsedSql written = ParsedSql.of(Setval.selfContained(sql));
+                Optional<Binding> binding = Binding.of(written, catalog, settings.parameterTypes());
+                if (binding.isEmpty()) {
+                    Expressions.refuseIfOnlySqliteReads(sql, written.tree(Dialect.SQLITE));
                     return new Rewritten(ParsedSql.of(sql), Set.of(), Map.of());
                 }
-                DataStatement statement = new DataStatement(Scopes.spellOut(tree.get(), catalog), catalog, settings);
+                DataStatement statement = new DataStatement(binding.get(), settings);
                 return new Rewritten(
                         ParsedSql.of(statement.rewrite()),
                         Set.copyOf(statement.typedParameters),
@@ -136,7 +138,7 @@ public final class Compatibility {
 
     private static boolean callsSequences(ParsedSql sql) throws SQLException {
         return sql.mayCallSequences()
-                && SyntaxTree.parse(sql.text(), Dialect.POSTGRESQL)
+                && sql.tree(Dialect.POSTGRESQL)
                         .filter(tree -> !SequenceCalls.in(tree.root()).isEmpty())
                         .isPresent();
     }
@@ -178,7 +180,7 @@ public final class Compatibility {
 
     /** Runs the calls of sequences in a statement that has been rewritten, and puts their results in their places. */
     public String drawValues(ParsedSql sql, List<@Nullable Object> values, Session session) throws SQLException {
-        Optional<SyntaxTree> tree = SyntaxTree.parse(sql.text(), Dialect.SQLITE);
+        Optional<SyntaxTree> tree = sql.tree(Dialect.SQLITE);
         return tree.isEmpty() ? sql.text() : new SequenceCalls(tree.get(), values, sequenceUse, session).draw();
     }
 

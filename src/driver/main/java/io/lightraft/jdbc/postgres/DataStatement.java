@@ -2,7 +2,6 @@ package io.lightraft.jdbc.postgres;
 
 import io.lightraft.jdbc.postgres.DataType.Kind;
 import io.lightraft.jdbc.syntax.Conversion;
-import io.lightraft.jdbc.syntax.Dialect;
 import io.lightraft.jdbc.syntax.Expression;
 import io.lightraft.jdbc.syntax.Expression.Binary;
 import io.lightraft.jdbc.syntax.Expression.Call;
@@ -78,15 +77,15 @@ final class DataStatement implements Expressions.Context {
     /** The calls that have been rewritten, with the names of their sequences. */
     private final IdentityHashMap<Call, String> sequenceCalls = new IdentityHashMap<>();
 
-    DataStatement(SyntaxTree tree, TableColumn.Catalog catalog, Settings settings) throws SQLException {
-        this.tree = tree;
-        this.catalog = catalog;
+    DataStatement(Binding binding, Settings settings) throws SQLException {
+        tree = binding.tree();
+        catalog = binding.catalog();
         this.settings = settings;
         writes = new Writes(tree.root(), catalog);
-        names = catalog.names(tree);
+        names = binding.names();
         names.tables().forEach(table -> tables.add(table.name().text()));
-        columns = new CatalogTypes(catalog);
-        types = new Types(names, columns, Dialect.POSTGRESQL, settings.parameterTypes);
+        columns = binding.columns();
+        types = binding.types();
         casts = new Casts(settings.dateTimes);
         indexed = new IndexedExpressions(catalog);
         expressions = new Expressions(tree, names, types, this, casts);

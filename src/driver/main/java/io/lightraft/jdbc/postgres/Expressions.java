@@ -33,7 +33,6 @@ import io.lightraft.jdbc.syntax.Syntax.Query;
 import io.lightraft.jdbc.syntax.Syntax.Select;
 import io.lightraft.jdbc.syntax.Syntax.Table;
 import io.lightraft.jdbc.syntax.SyntaxTree;
-import io.lightraft.jdbc.text.DecimalSql;
 import io.lightraft.jdbc.text.QueryColumns;
 import io.lightraft.jdbc.text.TimeSql;
 import io.lightraft.jdbc.value.Decimals;
@@ -44,12 +43,10 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -84,23 +81,20 @@ final class Expressions {
 
     private static final Pattern KEPT_SCHEMA = Pattern.compile("(?i)|main|temp|information_schema|pg_catalog");
 
-    /** The functions whose result changes with the smallest error in a decimal. */
-    private static final Set<String> SEE_ERRORS = Set.of("FLOOR", "CEIL", "CEILING", "TRUNC", "SIGN", "COUNT");
-
     final Rewriter out;
-    private final SyntaxTree tree;
-    private final Types types;
-    private final Context context;
-    private final Casts casts;
+    final SyntaxTree tree;
+    final Types types;
+    final Context context;
+    final Casts casts;
 
     /** Whether {@code types=declared} passes over the SQL, so that comparisons and divisions are converted here. */
-    private final boolean isDefinition;
+    final boolean isDefinition;
 
     /** The intervals that nothing has consumed yet. Only {@code +}, {@code -} and {@code *} can. */
     private final IdentityHashMap<Expression, Interval> intervals = new IdentityHashMap<>();
 
     /** The SQL of the items of each {@code ARRAY[…]}. */
-    private final IdentityHashMap<Expression, String> arrays = new IdentityHashMap<>();
+    final IdentityHashMap<Expression, String> arrays = new IdentityHashMap<>();
 
     /** The places of the queries that UNION, INTERSECT or EXCEPT combine. */
     private final Set<Span> arms = new HashSet<>();
@@ -123,16 +117,19 @@ final class Expressions {
     }
 
     /** Returns empty for a text that neither database's grammar has. It is sent as it is, for the node's error. */
-    static Optional<SyntaxTree> parse(String sql, boolean isDefinition) throws SQLException {
-        Optional<SyntaxTree> tree = parse(sql, Dialect.POSTGRESQL, isDefinition);
-        if (tree.isEmpty() && parse(sql, Dialect.SQLITE, isDefinition).isPresent()) { // it takes tags[1] for an alias
-            throw new Refusal(sql, "Write an array's element as tags ->> 0, and quote names with double quotes.");
+    static Optional<SyntaxTree> parseDefinition(String sql) throws SQLException {
+        Optional<SyntaxTree> tree = SyntaxTree.parseDefinition(sql, Dialect.POSTGRESQL);
+        if (tree.isEmpty()) {
+            refuseIfOnlySqliteReads(sql, SyntaxTree.parseDefinition(sql, Dialect.SQLITE));
         }
         return tree;
     }
 
-    private static Optional<SyntaxTree> parse(String sql, Dialect dialect, boolean isDefinition) throws SQLException {
-        return isDefinition ? SyntaxTree.parseDefinition(sql, dialect) : SyntaxTree.parse(sql, dialect);
+    /** SQLite takes {@code tags[1]} for a column with an alias. */
+    static void refuseIfOnlySqliteReads(String sql, Optional<SyntaxTree> forSqlite) throws Refusal {
+        if (forSqlite.isPresent()) {
+            throw new Refusal(sql, "Write an array's element as tags ->> 0, and quote names with double quotes.");
+        }
     }
 
     /** Rewrites a definition, and returns it. It has a type if it is one expression. */
@@ -190,7 +187,7 @@ final class Expressions {
         } else if (node instanceof Cast cast) {
             cast(cast);
         } else if (node instanceof Call call) {
-            call(call);
+            Signatures.of(call).translation().write(new Invocation(call, this));
         } else if (node instanceof Collate collate && collate.collation().text().matches("default|C|POSIX")) {
             out.replace(
                     collate,
@@ -205,7 +202,7 @@ final class Expressions {
         }
     }
 
-    private Refusal refusal(Syntax node, String advice) {
+    Refusal refusal(Syntax node, String advice) {
         return new Refusal(tree.source(node), advice);
     }
 
@@ -253,7 +250,7 @@ final class Expressions {
         } else if (operator.equals("||")) {
             concatenate(operation);
         } else if (operator.equals("AT TIME ZONE")) {
-            inUtc(operation, operation.left(), operation.right());
+            Clocks.inUtc(this, operation, operation.left(), operation.right());
         } else if (operator.contains("~") && isDefinition) {
             String match = operator.startsWith("!") ? "NOT REGEXP" : "REGEXP";
             out.replace(operation.operatorSpan(), operator.endsWith("*") ? match + " '(?i)' ||" : match);
@@ -315,7 +312,7 @@ final class Expressions {
     }
 
     /** Gives literals the type of what they are compared with, and removes the errors of floating point. */
-    private void compare(Expression whole, List<Expression> sides, String operator) throws SQLException {
+    void compare(Expression whole, List<Expression> sides, String operator) throws SQLException {
         // In a statement, types=declared compares columns with each other and with parameters.
         boolean isSettled = !isDefinition && sides.stream().allMatch(Expressions::isSimple);
         if (!isSettled || sides.stream().anyMatch(side -> side.isLiteral(Literal.Kind.TEXT))) {
@@ -424,7 +421,7 @@ final class Expressions {
     }
 
     /** Rounds a computed decimal to the places that its exact value has, so that 1.10 + 2.20 is 3.30. */
-    private void makeExact(Expression value) throws SQLException {
+    void makeExact(Expression value) throws SQLException {
         if (needsRounding(value)) {
             int places = types.typed(value).places().orElseThrow();
             out.wrap(value, "round(", (isDefinition ? ", +" : ", ") + places + ")"); // see adjustedBy
@@ -523,7 +520,7 @@ final class Expressions {
     }
 
     /** SQLite's {@code %} cuts off the fractions, and its {@code mod} computes with floats. */
-    private void remainder(Binary operation) throws SQLException {
+    void remainder(Binary operation) throws SQLException {
         OptionalInt places = types.typed(operation).places();
         String left = value(operation.left()).operand();
         String right = value(operation.right()).operand();
@@ -552,7 +549,7 @@ final class Expressions {
     }
 
     /** Gives the texts among some choices the type of the others, and the dates that of the timestamps. */
-    private void unify(Expression whole, List<Expression> choices) throws SQLException {
+    void unify(Expression whole, List<Expression> choices) throws SQLException {
         DataType type = choices.size() > 1 ? types.oneOf(choices).type() : DataType.UNKNOWN;
         if (type.isNumber()) {
             unquoteNumbers(choices);
@@ -603,175 +600,5 @@ final class Expressions {
                 || (translated instanceof Row outer
                         && outer.items().size() == 1
                         && outer.items().get(0) instanceof Row);
-    }
-
-    /** Timestamps are stored without a zone, so only UTC can be known, and only while they are stored in UTC. */
-    private void inUtc(Expression whole, Expression moment, Expression zone) throws SQLException {
-        if (!value(zone).text().filter("UTC"::equalsIgnoreCase).isPresent()) {
-            throw refusal(zone, "Use the zone 'UTC', or add the offset as an interval.");
-        }
-        Optional<DataType> clock =
-                moment.bare() instanceof Call call ? Types.ofClock(call.function()) : Optional.empty();
-        if (clock.isEmpty() && !casts.storesUtc()) {
-            throw refusal(whole, "Timestamps are stored in the URL's zone. Add its offset as an interval.");
-        }
-        out.replace(
-                whole,
-                clock.isPresent()
-                        ? Times.now(clock.get(), ZoneOffset.UTC)
-                        : casts.convert(value(moment), DataType.TIMESTAMP));
-    }
-
-    /** Whether a clock is read in UTC, as in {@code now() AT TIME ZONE 'UTC'}, which needs no offset. */
-    private boolean isInUtc(Call clock) {
-        return isDefinition
-                && tree.all(Binary.class).stream()
-                        .anyMatch(shift -> shift.operator().equals("AT TIME ZONE")
-                                && shift.left().bare().span().equals(clock.span()));
-    }
-
-    private void call(Call call) throws SQLException {
-        List<Expression> arguments = call.arguments();
-        String function = call.function();
-        Optional<DataType> clock = Types.ofClock(function);
-        if (clock.isPresent()) {
-            out.replace(
-                    call, Times.now(clock.get(), isInUtc(call) ? ZoneOffset.UTC : context.offset(tree.source(call))));
-            return;
-        }
-        switch (function) {
-            case "GEN_RANDOM_UUID", "UUID_GENERATE_V4", "RANDOM_UUID", "UUIDV4", "UUID" ->
-                out.replace(call.nameSpan(), "uuid4");
-            case "UUIDV7" -> out.replace(call.nameSpan(), "uuid7");
-            case "LOWER", "UPPER" -> out.replace(call.nameSpan(), "unicode_" + function.toLowerCase(Locale.ROOT));
-            case "CHAR_LENGTH", "CHARACTER_LENGTH" -> out.replace(call.nameSpan(), "length");
-            case "BTRIM", "LTRIM", "RTRIM" ->
-                out.replace(call, function.toLowerCase(Locale.ROOT).replace("b", "") + "(" + list(arguments) + ")");
-            case "NEXTVAL", "CURRVAL", "SETVAL" -> out.replace(call, context.sequenceCall(call, sequence(call)));
-            case "CONCAT", "CONCAT_WS", "RANDOM", "REGEXP_REPLACE" ->
-                out.replace(call, new Namesakes(casts).call(function, values(arguments)));
-            case "GREATEST" -> extreme(call, "max");
-            case "LEAST" -> extreme(call, "min");
-            case "EXTRACT" -> extract(call);
-            case "TIMEZONE" -> inUtc(call, argument(call, 1), argument(call, 0));
-            case "ARRAY" -> {
-                String items = list(arguments);
-                arrays.put(call, items);
-                out.replace(call, "json_array(" + items + ")");
-            }
-            default -> otherCall(call);
-        }
-    }
-
-    /** Translates the use in {@code setval}, which has two integers. PostgreSQL skips a NULL. Any other use is refused later. */
-    private void extreme(Call call, String function) throws SQLException {
-        List<Value> both = values(call.arguments());
-        if (both.size() == 2
-                && both.stream()
-                        .allMatch(one ->
-                                one.type().is(Kind.INTEGER) && one.fragment().isRepeatable())) {
-            String list = list(call.arguments());
-            out.replace(call, "coalesce(" + function + "(" + list + "), " + list + ")");
-        }
-    }
-
-    private void otherCall(Call call) throws SQLException {
-        String function = call.function();
-        if (tree.source(call.nameSpan()).contains(".")) {
-            out.replace(call.nameSpan(), function.toLowerCase(Locale.ROOT));
-        }
-        if (function.equals("NULLIF") && call.arguments().size() == 2) {
-            compare(call, call.arguments(), function);
-        }
-        unify(call, call.choices());
-        if (function.equals("COALESCE") && call.arguments().size() == 1) {
-            out.replace(call, value(argument(call, 0)).operand());
-        } else if (function.equals("MOD") && types.of(call).isNumber() && !context.mayBeIndexed(call)) {
-            remainder(Types.asOperator(call));
-        } else if (SEE_ERRORS.contains(function) && !call.arguments().isEmpty()) {
-            makeExact(argument(call, 0));
-        } else if (function.equals("SUBSTRING")
-                && argument(call, 1) instanceof Literal text
-                && text.kind() == Literal.Kind.TEXT
-                && !Casts.isNumber(text.value())) {
-            throw refusal(call, "Write regexp_substr(text, pattern).");
-        } else if (function.equals("ROUND") && Types.placesAskedFor(call).orElse(0) < 0) {
-            String unit = "1e" + -Types.placesAskedFor(call).getAsInt(); // SQLite takes negative places for 0
-            out.replace(call, "(round(" + value(argument(call, 0)).operand() + " / " + unit + ") * " + unit + ")");
-        } else if (function.equals("ROUND") && types.of(argument(call, 0)).is(Kind.DECIMAL)) {
-            round(call, argument(call, 0));
-        }
-    }
-
-    /** SQLite sees 2.675 as 2.67499… */
-    private void round(Call call, Expression decimal) throws SQLException {
-        OptionalInt places = types.typed(decimal).places();
-        OptionalInt wanted = Types.placesAskedFor(call);
-        if (wanted.isEmpty() || context.mayBeIndexed(call)) {
-            return;
-        }
-        if (places.isEmpty()) {
-            out.replace(call, Casts.roundedOnce(value(decimal), wanted.getAsInt(), DecimalSql.GUARD_PLACES));
-        } else if (wanted.getAsInt() < places.getAsInt()) {
-            out.replace(
-                    call,
-                    "("
-                            + DecimalSql.stored(out.fragment(decimal), wanted.getAsInt())
-                                    .sql() + ")");
-        }
-    }
-
-    private Expression argument(Call call, int index) throws SQLException {
-        if (index >= call.arguments().size()) {
-            throw Schema.invalid(tree.source(call) + " lacks an argument.");
-        }
-        return call.arguments().get(index);
-    }
-
-    private List<Value> values(List<Expression> arguments) throws SQLException {
-        List<Value> values = new ArrayList<>();
-        for (Expression argument : arguments) {
-            values.add(value(argument));
-        }
-        return values;
-    }
-
-    private String list(List<Expression> arguments) throws SQLException {
-        return values(arguments).stream().map(Value::sql).collect(Collectors.joining(", "));
-    }
-
-    private void extract(Call call) throws SQLException {
-        String field = argument(call, 0) instanceof Literal name ? name.value() : "";
-        out.replace(
-                call,
-                Times.extract(field, value(argument(call, 1)))
-                        .filter(known -> !field.equalsIgnoreCase("epoch") || casts.storesUtc())
-                        .orElseThrow(
-                                () -> refusal(call, "Write CAST(strftime(format, x) AS integer), or unixepoch(x).")));
-    }
-
-    /** Returns the sequence that the first argument of a call names. */
-    private String sequence(Call call) throws SQLException {
-        Expression name = argument(call, 0).bare();
-        while (name instanceof Cast cast) {
-            name = cast.value().bare();
-        }
-        if (name instanceof Call serial && serial.function().equals("PG_GET_SERIAL_SEQUENCE")) {
-            String table = new Cursor(text(argument(serial, 0))).name();
-            String column = text(argument(serial, 1));
-            // An imported key has no default.
-            return context.sequenceOf(table, column).orElse(ObjectNames.of(table, column, "seq"));
-        }
-        return new Cursor(text(name)).name();
-    }
-
-    private String text(Expression name) throws SQLException {
-        Expression inner = name.bare() instanceof Cast cast ? cast.value().bare() : name.bare();
-        if (inner instanceof Literal text && text.kind() == Literal.Kind.TEXT) {
-            return text.value();
-        } else if (inner instanceof Reference quoted) { // H2 has it too
-            return quoted.name().text();
-        }
-        throw refusal(name, "Give the name of the sequence as a text.");
     }
 }

@@ -2,10 +2,8 @@ package io.lightraft.jdbc.postgres;
 
 import io.lightraft.jdbc.keys.TableKeys;
 import io.lightraft.jdbc.postgres.Types.Typed;
-import io.lightraft.jdbc.syntax.Dialect;
 import io.lightraft.jdbc.syntax.Expression.Call;
 import io.lightraft.jdbc.syntax.Names;
-import io.lightraft.jdbc.syntax.SyntaxTree;
 import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.text.TableColumn;
 import io.lightraft.jdbc.value.DeclaredType;
@@ -37,16 +35,16 @@ record ResultTypes(String sql, Map<Integer, DataType> parameters) implements Tab
 
     private List<DeclaredType> ofColumns(
             TableColumn.Catalog catalog, BiFunction<Typed, Names.Column, DeclaredType> declared) throws SQLException {
-        SyntaxTree written = SyntaxTree.parse(sql, Dialect.POSTGRESQL).orElse(null);
-        if (written == null || ParsedSql.of(sql).firstWord().equals("EXPLAIN")) {
+        ParsedSql query = ParsedSql.of(sql);
+        Binding binding = query.firstWord().equals("EXPLAIN")
+                ? null
+                : Binding.of(query, catalog, parameters).orElse(null);
+        if (binding == null) {
             return List.of();
         }
-        SyntaxTree tree = Scopes.spellOut(written, catalog);
-        Names names = catalog.names(tree);
-        Types types = new Types(names, new CatalogTypes(catalog), Dialect.POSTGRESQL, parameters);
         List<DeclaredType> row = new ArrayList<>();
-        for (Names.Column column : names.columns(tree.root())) {
-            row.add(declared.apply(types.typed(column), column));
+        for (Names.Column column : binding.names().columns(binding.tree().root())) {
+            row.add(declared.apply(binding.types().typed(column), column));
         }
         return List.copyOf(row);
     }

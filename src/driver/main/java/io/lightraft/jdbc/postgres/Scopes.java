@@ -27,11 +27,12 @@ final class Scopes {
 
     private Scopes() {}
 
-    static SyntaxTree spellOut(SyntaxTree tree, TableColumn.Catalog catalog) throws SQLException {
+    /** Returns empty if both find the same, as they nearly always do. */
+    static Optional<SyntaxTree> spellOut(SyntaxTree tree, Names names, TableColumn.Catalog catalog)
+            throws SQLException {
         if (tree.nodes().stream().noneMatch(node -> node instanceof Subquery || node instanceof NamedQuery)) {
-            return tree;
+            return Optional.empty();
         }
-        Names names = catalog.names(tree);
         Rewriter out = new Rewriter(tree, names);
         List<NamedQuery> with = tree.all(NamedQuery.class);
         for (Table table : tree.all(Table.class)) {
@@ -56,8 +57,6 @@ final class Scopes {
             }
         }
         String spelled = out.sql();
-        return spelled.equals(tree.sql())
-                ? tree
-                : SyntaxTree.parse(spelled, Dialect.POSTGRESQL).orElseThrow();
+        return spelled.equals(tree.sql()) ? Optional.empty() : SyntaxTree.parse(spelled, Dialect.POSTGRESQL);
     }
 }

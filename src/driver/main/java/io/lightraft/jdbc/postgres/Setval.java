@@ -7,6 +7,7 @@ import io.lightraft.jdbc.syntax.Span;
 import io.lightraft.jdbc.syntax.Syntax.Query;
 import io.lightraft.jdbc.syntax.Syntax.Select;
 import io.lightraft.jdbc.syntax.SyntaxTree;
+import io.lightraft.jdbc.text.ParsedSql;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +23,7 @@ final class Setval {
     /** Moves the WITH and FROM of {@code SELECT setval('s', max(id)) FROM t} into the arguments. Refuses other calls for rows. */
     static String selfContained(String sql) throws SQLException {
         Optional<SyntaxTree> parsed =
-                MENTION.matcher(sql).find() ? SyntaxTree.parse(sql, Dialect.POSTGRESQL) : Optional.empty();
+                MENTION.matcher(sql).find() ? ParsedSql.of(sql).tree(Dialect.POSTGRESQL) : Optional.empty();
         if (parsed.isEmpty()) {
             return sql;
         }

@@ -291,7 +291,7 @@ final class Tables {
     }
 
     private Value translate(String sql, Optional<CreateTable> table, boolean isIndexed) throws SQLException {
-        SyntaxTree tree = Expressions.parse(sql, /* isDefinition= */ true).orElse(null);
+        SyntaxTree tree = Expressions.parseDefinition(sql).orElse(null);
         if (tree == null) {
             return new Value(sql, DataType.UNKNOWN);
         }

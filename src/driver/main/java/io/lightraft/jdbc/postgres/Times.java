@@ -1,6 +1,7 @@
 package io.lightraft.jdbc.postgres;
 
 import io.lightraft.jdbc.postgres.DataType.Kind;
+import io.lightraft.jdbc.syntax.Expression.Literal;
 import io.lightraft.jdbc.syntax.Fragment;
 import java.sql.SQLException;
 import java.time.ZoneOffset;
@@ -99,8 +100,16 @@ final class Times {
                 .sql());
     }
 
+    static void extract(Invocation call) throws SQLException {
+        String field = call.argument(0) instanceof Literal name ? name.value() : "";
+        call.replace(extract(field, call.value(1))
+                .filter(known ->
+                        !field.equalsIgnoreCase("epoch") || call.casts().storesUtc())
+                .orElseThrow(() -> call.refusal("Write CAST(strftime(format, x) AS integer), or unixepoch(x).")));
+    }
+
     /** Returns a field of a date, time or timestamp. */
-    static Optional<String> extract(String field, Value moment) {
+    private static Optional<String> extract(String field, Value moment) {
         String name = field.toLowerCase(Locale.ROOT);
         if (name.equals("epoch") && moment.type().is(Kind.DATE, Kind.TIMESTAMP)) {
             return Optional.of("unixepoch(" + moment.operand() + ", 'subsec')");

@@ -29,7 +29,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Infers the types that expressions have in PostgreSQL. What is not listed here has an unknown type. */
+/** Infers the types that expressions have in PostgreSQL. What neither this nor {@link Signatures} lists has an unknown type. */
 final class Types {
 
     /** Looks up the columns of tables and views. */
@@ -276,41 +276,19 @@ final class Types {
         return takesOther && of(value).is(Kind.UNKNOWN) ? other : of(value);
     }
 
-    /** Returns the type of a function that gives the current time. */
-    static Optional<DataType> ofClock(String function) {
-        return switch (function) {
-            case "NOW",
-                    "CURRENT_TIMESTAMP",
-                    "LOCALTIMESTAMP",
-                    "SYSDATE",
-                    "CLOCK_TIMESTAMP",
-                    "STATEMENT_TIMESTAMP",
-                    "TRANSACTION_TIMESTAMP" -> Optional.of(DataType.TIMESTAMP);
-            case "CURRENT_DATE" -> Optional.of(DataType.DATE);
-            case "CURRENT_TIME", "LOCALTIME" -> Optional.of(DataType.TIME);
-            default -> Optional.empty();
-        };
-    }
-
     private Typed ofCall(Call call) throws SQLException {
-        List<Expression> arguments = call.arguments();
-        if (!call.choices().isEmpty()) {
-            return oneOf(call.choices());
-        }
-        return switch (call.function()) {
-            case "ABS", "SIGN" -> oneOf(arguments);
-            case "MOD" -> arguments.size() == 2 ? ofRemainder(call) : UNKNOWN;
-            case "SUM" -> ofSum(oneOf(arguments));
-            case "AVG" -> Typed.of(common(oneOf(arguments).type, DataType.NUMERIC));
-            case "ROUND", "FLOOR", "CEIL", "CEILING", "TRUNC" -> arguments.isEmpty() ? UNKNOWN : ofRounded(call);
-            default ->
-                Typed.of(ofClock(call.function())
-                        .orElse(dialect == Dialect.SQLITE ? ofTranslated(call) : ofFunction(call)));
-        };
+        Optional<DataType> translated = dialect == Dialect.SQLITE ? ofTranslated(call) : Optional.empty();
+        return translated.isPresent()
+                ? Typed.of(translated.get())
+                : Signatures.of(call).result().of(this, call);
     }
 
-    private Typed ofRemainder(Call mod) throws SQLException {
-        Typed typed = ofArithmetic(asOperator(mod));
+    Typed ofAverage(Call avg) throws SQLException {
+        return Typed.of(common(oneOf(avg.arguments()).type, DataType.NUMERIC));
+    }
+
+    Typed ofRemainder(Call mod) throws SQLException {
+        Typed typed = mod.arguments().size() == 2 ? ofArithmetic(asOperator(mod)) : UNKNOWN;
         return typed.type.is(Kind.INTEGER, Kind.DECIMAL) && dialect == Dialect.POSTGRESQL ? typed : UNKNOWN;
     }
 
@@ -324,7 +302,8 @@ final class Types {
                 mod.arguments().get(1));
     }
 
-    private static Typed ofSum(Typed term) {
+    Typed ofSum(Call sum) throws SQLException {
+        Typed term = oneOf(sum.arguments());
         if (!term.type.is(Kind.INTEGER)) {
             return ifNumber(new Typed(term.type, term.places, /* isComputed= */ true));
         }
@@ -339,8 +318,10 @@ final class Types {
         return typed.type.isNumber() ? typed : UNKNOWN;
     }
 
-    private Typed ofRounded(Call call) throws SQLException {
-        DataType type = of(call.arguments().get(0));
+    Typed ofRounded(Call call) throws SQLException {
+        DataType type = call.arguments().isEmpty()
+                ? DataType.UNKNOWN
+                : of(call.arguments().get(0));
         if (!type.is(Kind.DECIMAL)) {
             return ifNumber(Typed.of(type));
         }
@@ -359,51 +340,24 @@ final class Types {
                 : OptionalInt.empty();
     }
 
-    private static DataType ofFunction(Call call) {
-        return switch (call.function()) {
-            case "GEN_RANDOM_UUID", "UUID_GENERATE_V4", "RANDOM_UUID", "UUIDV4", "UUID", "UUIDV7" -> DataType.UUID;
-            case "LOWER",
-                    "UPPER",
-                    "BTRIM",
-                    "LTRIM",
-                    "RTRIM",
-                    "TRIM",
-                    "SUBSTR",
-                    "SUBSTRING",
-                    "REPLACE",
-                    "CONCAT",
-                    "CONCAT_WS",
-                    "REGEXP_REPLACE" -> DataType.TEXT;
-            case "LENGTH", "CHAR_LENGTH", "CHARACTER_LENGTH" -> DataType.INTEGER;
-            case "COUNT", "ROW_NUMBER", "RANK", "DENSE_RANK", "NEXTVAL", "CURRVAL", "SETVAL" -> DataType.BIGINT;
-            case "SQRT", "POWER", "EXP", "LN", "RANDOM" -> DataType.DOUBLE;
-            case "EXTRACT" -> DataType.NUMERIC;
-            case "DATE" -> call.arguments().size() == 1 ? DataType.DATE : DataType.UNKNOWN;
-            case "TIMEZONE" -> DataType.TIMESTAMP;
-            case "ARRAY" -> DataType.ARRAY;
-            default -> DataType.UNKNOWN;
-        };
-    }
-
-    /** Knows the SQL that {@link Times} and {@link Casts} write for dates and times. */
-    private DataType ofTranslated(Call call) throws SQLException {
+    /** Knows the SQL that {@link Times} and {@link Casts} have written into a view. Empty where the signature holds. */
+    private Optional<DataType> ofTranslated(Call call) throws SQLException {
         List<Expression> arguments = call.arguments();
         if (call.function().equals("STRFTIME") && !arguments.isEmpty() && arguments.get(0) instanceof Literal format) {
             return Stream.of(DataType.DATE, DataType.TIME, DataType.TIMESTAMP)
                     .filter(type -> Times.format(type).equals("'" + format.value() + "'"))
-                    .findFirst()
-                    .orElse(DataType.UNKNOWN);
+                    .findFirst();
         } else if (call.function().equals("SUBSTR")
                 && arguments.size() == 3
                 && of(arguments.get(0)).is(Kind.TIMESTAMP)) {
             return arguments.get(2) instanceof Literal length && length.value().equals("10")
-                    ? DataType.DATE
-                    : DataType.TEXT;
+                    ? Optional.of(DataType.DATE)
+                    : Optional.empty();
         }
         return switch (call.function()) {
-            case "DATE" -> DataType.DATE;
-            case "RANDOM" -> DataType.UNKNOWN;
-            default -> ofFunction(call);
+            case "DATE" -> Optional.of(DataType.DATE);
+            case "RANDOM" -> Optional.of(DataType.UNKNOWN);
+            default -> Optional.empty();
         };
     }
 }

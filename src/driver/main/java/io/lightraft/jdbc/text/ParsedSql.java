@@ -5,6 +5,7 @@ import io.lightraft.jdbc.syntax.Names;
 import io.lightraft.jdbc.syntax.ParameterNumbers;
 import io.lightraft.jdbc.syntax.SqlScanner;
 import io.lightraft.jdbc.syntax.SyntaxTree;
+import java.lang.ref.SoftReference;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,6 +57,9 @@ public final class ParsedSql {
     private volatile @Nullable Set<String> tables;
     private volatile @Nullable Set<Integer> storedParameters;
 
+    /** The references are soft, because a tree is many times as large as its text. */
+    private final Map<Dialect, SoftReference<Optional<SyntaxTree>>> trees = new ConcurrentHashMap<>();
+
     /** The text with its comparisons rewritten, by the kinds of the parameters. */
     private final Map<List<Comparisons.Kind>, String> comparing = new ConcurrentHashMap<>();
 
@@ -100,6 +104,18 @@ public final class ParsedSql {
 
     public String text() {
         return text;
+    }
+
+    /** The tree of one statement, which all that work on this text share; see {@link SyntaxTree#parse}. */
+    public Optional<SyntaxTree> tree(Dialect dialect) throws SQLException {
+        SoftReference<Optional<SyntaxTree>> kept = trees.get(dialect);
+        Optional<SyntaxTree> known = kept == null ? null : kept.get();
+        if (known != null) {
+            return known;
+        }
+        Optional<SyntaxTree> tree = SyntaxTree.parse(text, dialect);
+        trees.put(dialect, new SoftReference<>(tree));
+        return tree;
     }
 
     /** The first word in upper case, or "" if there is none. */
@@ -178,7 +194,7 @@ public final class ParsedSql {
     public Set<Integer> storedParameters() throws SQLException {
         Set<Integer> known = storedParameters;
         if (known == null) {
-            Optional<SyntaxTree> tree = kind.isRead() ? Optional.empty() : SyntaxTree.parse(text, Dialect.SQLITE);
+            Optional<SyntaxTree> tree = kind.isRead() ? Optional.empty() : tree(Dialect.SQLITE);
             known = tree.isPresent() ? Writes.storedParameters(tree.get()) : Set.of();
             storedParameters = known;
         }
@@ -216,8 +232,8 @@ public final class ParsedSql {
 
     private Optional<SyntaxTree> anyTree() {
         try {
-            Optional<SyntaxTree> tree = SyntaxTree.parse(text, Dialect.SQLITE);
-            return tree.isPresent() ? tree : SyntaxTree.parse(text, Dialect.POSTGRESQL);
+            Optional<SyntaxTree> tree = tree(Dialect.SQLITE);
+            return tree.isPresent() ? tree : tree(Dialect.POSTGRESQL);
         } catch (SQLException e) {
             return Optional.empty(); // nested so deeply that a node refuses it too
         }

@@ -37,7 +37,7 @@ public record TypedSql(ParsedSql sql, List<Parameter> parameters) {
 
     /** Finds the first column of each parameter, and leaves the text as it is. */
     public static TypedSql asWritten(ParsedSql sql, TableColumn.Catalog catalog) throws SQLException {
-        Optional<SyntaxTree> tree = SyntaxTree.parse(sql.text(), Dialect.SQLITE);
+        Optional<SyntaxTree> tree = sql.tree(Dialect.SQLITE);
         Map<Integer, Parameter> parameters = new TreeMap<>();
         if (tree.isPresent()) {
             firstTargets(tree.get(), catalog).forEach((value, target) -> {
@@ -114,7 +114,7 @@ public record TypedSql(ParsedSql sql, List<Parameter> parameters) {
             ParsedSql sql, List<ParameterKind> kinds, TableColumn.Catalog tables, DateTimes dateTimes)
             throws SQLException {
         AssumedSchema catalog = new AssumedSchema(tables);
-        SyntaxTree tree = parseWithoutCasts(sql.text(), catalog).orElse(null);
+        SyntaxTree tree = parseWithoutCasts(sql, catalog).orElse(null);
         if (tree == null) {
             return new TypedSql(
                     sql,
@@ -168,8 +168,9 @@ public record TypedSql(ParsedSql sql, List<Parameter> parameters) {
     }
 
     /** Removes each cast of a constant to the type of its column. SQLite would cast '2026-03-01' to the number 2026. */
-    private static Optional<SyntaxTree> parseWithoutCasts(String sql, TableColumn.Catalog catalog) throws SQLException {
-        Optional<SyntaxTree> tree = SyntaxTree.parse(sql, Dialect.SQLITE);
+    private static Optional<SyntaxTree> parseWithoutCasts(ParsedSql sql, TableColumn.Catalog catalog)
+            throws SQLException {
+        Optional<SyntaxTree> tree = sql.tree(Dialect.SQLITE);
         List<Cast> casts = tree.stream()
                 .flatMap(parsed -> parsed.all(Cast.class).stream())
                 .filter(ValueSources::givesTextForm)

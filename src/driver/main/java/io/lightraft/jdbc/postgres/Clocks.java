@@ -1,0 +1,51 @@
+package io.lightraft.jdbc.postgres;
+
+import io.lightraft.jdbc.syntax.Expression;
+import io.lightraft.jdbc.syntax.Expression.Binary;
+import io.lightraft.jdbc.syntax.Expression.Call;
+import java.sql.SQLException;
+import java.time.ZoneOffset;
+
+/** Translates the current time, and the few conversions between zones that need no table of zones. */
+final class Clocks {
+    private Clocks() {}
+
+    static void now(Invocation call) throws SQLException {
+        Expressions expressions = call.expressions();
+        ZoneOffset offset =
+                isInUtc(call) ? ZoneOffset.UTC : expressions.context.offset(expressions.tree.source(call.node()));
+        call.replace(Times.now(call.type(), offset));
+    }
+
+    /** Whether a clock is read in UTC, as in {@code now() AT TIME ZONE 'UTC'}, which needs no offset. */
+    private static boolean isInUtc(Invocation clock) {
+        return clock.expressions().isDefinition
+                && clock.expressions().tree.all(Binary.class).stream()
+                        .anyMatch(shift -> shift.operator().equals("AT TIME ZONE")
+                                && shift.left()
+                                        .bare()
+                                        .span()
+                                        .equals(clock.node().span()));
+    }
+
+    static void timezone(Invocation call) throws SQLException {
+        inUtc(call.expressions(), call.node(), call.argument(1), call.argument(0));
+    }
+
+    /** Timestamps are stored without a zone, so only UTC can be known, and only while they are stored in UTC. */
+    static void inUtc(Expressions expressions, Expression whole, Expression moment, Expression zone)
+            throws SQLException {
+        if (expressions.value(zone).text().filter("UTC"::equalsIgnoreCase).isEmpty()) {
+            throw expressions.refusal(zone, "Use the zone 'UTC', or add the offset as an interval.");
+        }
+        boolean isClock = moment.bare() instanceof Call call && Signatures.isClock(call);
+        if (!isClock && !expressions.casts.storesUtc()) {
+            throw expressions.refusal(whole, "Timestamps are stored in the URL's zone. Add its offset as an interval.");
+        }
+        expressions.out.replace(
+                whole,
+                isClock
+                        ? Times.now(expressions.types.of(moment), ZoneOffset.UTC)
+                        : expressions.casts.convert(expressions.value(moment), DataType.TIMESTAMP));
+    }
+}
