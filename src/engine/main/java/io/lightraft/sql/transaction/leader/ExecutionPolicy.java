@@ -107,7 +107,7 @@ final class ExecutionPolicy {
         if (state instanceof Exclusive || readsSnapshot) {
             return Run.ON_OWN_CONNECTION;
         }
-        if (record.replaysNeedWriteLock()) { // it has waited for a lock, or lent this one
+        if (record.state().replaysNeedWriteLock()) { // it has waited for a lock, or lent this one
             return new Escalate(reasonOfReplay(record));
         } else if (mode == Mode.DEFAULT || state instanceof Stale) {
             return escalate(state, LockReason.FIRST_WRITE);
@@ -136,8 +136,8 @@ final class ExecutionPolicy {
     static boolean givesLockBack(TransactionState state, TransactionRecord record, Purpose purpose) {
         if (!(state instanceof Exclusive exclusive)
                 || !record.locksRows()
-                || !record.canWait()
-                || record.replaysNeedWriteLock()) {
+                || !record.state().canWait()
+                || record.state().replaysNeedWriteLock()) {
             return false;
         } else if (purpose == Purpose.AUTO_COMMIT) {
             return record.loggedBytes() == 0; // otherwise its COMMIT comes next
@@ -156,10 +156,10 @@ final class ExecutionPolicy {
             TransactionState state, TransactionRecord record, long nowNanos, Duration idle, Duration maxIdle) {
         if (!(state instanceof Exclusive exclusive)
                 || !record.locksRows()
-                || !record.isReplayable()
+                || !record.state().canLendLock()
                 || !onlySavesReplays(exclusive)) {
             return false;
-        } else if (record.logsStatements()) { // its replay may take as long as all its work so far
+        } else if (record.state().logsStatements()) { // its replay may take as long as all its work so far
             return idle.compareTo(maxIdle) >= 0;
         }
         return nowNanos - exclusive.held().sinceNanos()
@@ -180,14 +180,14 @@ final class ExecutionPolicy {
     }
 
     private static LockReason reasonOfReplay(TransactionRecord record) {
-        return record.hasChangedDefinitions() ? LockReason.SCHEMA_CHANGE : LockReason.UNREPEATABLE_WRITE;
+        return record.state().isMigration() ? LockReason.SCHEMA_CHANGE : LockReason.UNREPEATABLE_WRITE;
     }
 
     /** Decides whether a COMMIT takes the write lock for itself, because it would hold up or affect a group. */
     static Optional<LockReason> beforeCommit(TransactionState state, TransactionRecord record) {
         if (!(state instanceof Optimistic)) {
             return Optional.empty();
-        } else if (record.replaysNeedWriteLock()) {
+        } else if (record.state().replaysNeedWriteLock()) {
             return Optional.of(reasonOfReplay(record));
         }
         boolean isLarge = record.isTooLongForGroup() || (record.budget().isSpent() && !record.fitsAnyBase());

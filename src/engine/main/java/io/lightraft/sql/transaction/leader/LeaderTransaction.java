@@ -23,6 +23,7 @@ import io.lightraft.sql.transaction.outcome.EndReason;
 import io.lightraft.sql.transaction.outcome.Ending;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.protocol.RequestDeadline;
+import io.lightraft.sql.transaction.replay.RecordState;
 import io.lightraft.sql.transaction.replay.ReplayBudget.Retention;
 import io.lightraft.sql.transaction.replay.Replayer;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
@@ -192,10 +193,10 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
         move(new Optimistic(term));
     }
 
-    /** Gives up the write lock, and becomes {@link Optimistic}. See {@link TransactionRecord#canWait}. */
+    /** Gives up the write lock, and becomes {@link Optimistic}. See {@link RecordState#canWait}. */
     void releaseLock() throws SQLException, TransactionLost, TransactionEndedException {
         move(onOwnConnection(connection -> {
-            if (!record().canWait()) {
+            if (!record().state().canWait()) {
                 throw new IllegalStateException("a transaction that can't be replayed must keep the write lock");
             }
             new GeneratedRowids(record(), connection).keepForReplays();
@@ -246,7 +247,8 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
             boolean isUpgraded = state instanceof Reading && onOwnConnection(TransactionConnection::takeWriteLock);
             writer = isUpgraded
                     ? ownConnection()
-                    : lease(leader.connections().beginWriting(record().session(), record().isWriteSet()));
+                    : lease(leader.connections()
+                            .beginWriting(record().session(), record().state() == RecordState.WRITE_SET));
             return writer;
         } finally {
             if (writer == null) {
@@ -376,9 +378,10 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
         }
     }
 
-    /** Applies the limits on its size, after statements have run. */
+    /** Checks its record, and applies the limits on its size, after a statement has run. */
     void checkSize() throws TransactionEndedException {
         TransactionRecord recorded = record();
+        recorded.checkInvariants();
         if (recorded.loggedBytes() > leader.maxLoggedBytes()) {
             throw EndReason.TOO_LARGE.exception(leader.maxLoggedBytes());
         }

@@ -113,7 +113,7 @@ final class LockWaits {
     private void giveBackWriteLock(LockTable.Wait<Locker> wait)
             throws SQLException, TransactionLost, TransactionEndedException {
         if (transaction.state() instanceof Exclusive exclusive) {
-            if (!transaction.record().canWait()) {
+            if (!transaction.record().state().canWait()) {
                 transaction.locker().close(); // before its write lock, or the blocker would still find it waiting
                 Locker blocker = wait.blockers().get(0);
                 throw deadlock(describe(wait, blocker) + " after " + statementOf(blocker)

@@ -312,7 +312,7 @@ public final class RequestRunner {
         LeaderTransaction.Action<TransactionReply> read = connection -> {
             StatementResult page = connection.readPage(connection.now(query));
             if (hasSnapshot && page instanceof StatementResult.Rows) {
-                transaction.record().makeUnreplayable(); // the result is too large for a replay
+                transaction.record().pin(); // the result is too large for a replay
             }
             return reply(connection.hasMorePages() ? Status.MORE_ROWS : Status.OPEN, "", List.of(page));
         };
@@ -390,7 +390,7 @@ public final class RequestRunner {
     private TransactionReply becomeConcurrent() throws SQLException, TransactionLost, TransactionEndedException {
         TransactionRecord record = transaction.record();
         if (transaction.state() instanceof Exclusive) {
-            if (!record.isReplayable()) {
+            if (!record.state().canLendLock()) {
                 return reply(
                         Status.NOT_DONE,
                         "can't switch the transaction to CONCURRENT mode: it has changed the schema, has a write that can't be replayed, or is"

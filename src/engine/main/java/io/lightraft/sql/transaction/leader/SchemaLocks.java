@@ -37,7 +37,7 @@ record SchemaLocks(LeaderTransaction transaction, LeaderServices leader, LockWai
     /** Whether a statement has to {@link #take} locks before it runs. */
     boolean areDueFor(SqlText text) throws TransactionEndedException {
         TransactionRecord record = transaction.record();
-        if (!record.canWait()) {
+        if (!record.state().canWait()) {
             return false;
         } else if (text.control().isBegin()) {
             return record.recordsReads()
@@ -45,7 +45,7 @@ record SchemaLocks(LeaderTransaction transaction, LeaderServices leader, LockWai
                     && transaction.locker().isTaken(WRITE_LOCK, LockMode.USE);
         }
         return RedefinedTables.mayHaveAny(text)
-                || (record.hasChangedDefinitions() && text.head().countsRows());
+                || (record.state().isMigration() && text.head().countsRows());
     }
 
     /** Returns the failure of the statement if it can't have its locks. */

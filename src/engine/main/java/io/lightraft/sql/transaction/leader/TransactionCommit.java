@@ -26,6 +26,7 @@ import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
 import io.lightraft.sql.transaction.replay.LogEntry;
 import io.lightraft.sql.transaction.replay.OldRules;
+import io.lightraft.sql.transaction.replay.RecordState;
 import io.lightraft.sql.transaction.replay.Replayer;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.statement.GeneratedRowids;
@@ -80,7 +81,7 @@ public final class TransactionCommit {
             uncharged = transaction.record().needsOldForm()
                     ? Map.of()
                     : transaction.record().steps().texts();
-            if (transaction.record().hasAllItsLocks()) {
+            if (transaction.record().state().hasAllItsLocks()) {
                 leader.records().lockless().leaveOut(key, outcome);
             }
             if (transaction.state() instanceof Exclusive exclusive) {
@@ -159,7 +160,7 @@ public final class TransactionCommit {
     private Optional<LogEntry> oldFormOf(TransactionRecord record, TransactionConnection connection)
             throws SQLException, TransactionEndedException {
         OldRules old = new OldRules(connection);
-        if (!record.isWriteSet()) {
+        if (record.state() != RecordState.WRITE_SET) {
             return Optional.of(old.ofRowsAndStatements(record));
         }
         connection.restart(record.session());

@@ -59,7 +59,7 @@ public record OldRules(TransactionConnection connection) {
                         && bodiesOf(writes).size() == 1);
     }
 
-    /** Returns the entry of a transaction that {@link TransactionRecord#isWriteSet}, and was just replayed. */
+    /** Returns the entry of a transaction that is a {@link RecordState#WRITE_SET}, and was just replayed. */
     public LogEntry ofWriteSet(TransactionRecord record, IdempotencyKey key) throws SQLException {
         RecordedLog log = new RecordedLog(record.services().database());
         log.startWith(new Counts(

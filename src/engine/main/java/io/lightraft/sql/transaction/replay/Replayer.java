@@ -105,7 +105,7 @@ public final class Replayer {
     }
 
     private Optional<Conflict> obstacle() {
-        if (!record.canWait()) {
+        if (!record.state().canWait()) {
             return Optional.of(Conflict.TOO_MUCH_READ);
         } else if (!record.fitsGeneration(connection)) {
             return Optional.of(Conflict.SCHEMA);

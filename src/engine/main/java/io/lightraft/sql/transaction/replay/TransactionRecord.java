@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What the leader keeps of a transaction: the statements for the log, and what it takes to replay them on a later state.
- * The isolation level only decides {@link #recordsReads} and {@link #locksRows}. Used by one thread at a time.
+ * {@link RecordState} describes its states, moves and invariants. Used by one thread at a time.
  */
 public final class TransactionRecord implements AutoCloseable {
 
@@ -82,10 +82,9 @@ public final class TransactionRecord implements AutoCloseable {
             int steps,
             int locks,
             int settings,
-            Replays replays,
+            RecordState state,
             LockedTables tables) {}
 
-    private final Isolation isolation;
     private final TransactionRowids rowids;
     private final RowLocks.Locker locker;
     private final RecordServices services;
@@ -96,7 +95,7 @@ public final class TransactionRecord implements AutoCloseable {
 
     private final ReplayBudget budget = new ReplayBudget();
 
-    /** Those from while it could be replayed, like the reads. */
+    /** The writes to replay. Neither they nor the reads are added once the state rules out a replay. */
     private final Steps steps = new Steps();
 
     private final List<Read> reads = new ArrayList<>();
@@ -104,17 +103,18 @@ public final class TransactionRecord implements AutoCloseable {
     private final List<Savepoint> savepoints = new ArrayList<>();
     private final List<Statement> settings = new ArrayList<>();
 
-    /** Those that its logged statements have locked as a whole. */
+    /** The tables that its logged statements have locked as a whole. */
     private LockedTables lockedTables = LockedTables.NONE;
-
-    private boolean hasLockedForOnlyWrite;
 
     /** The tables in which FOR UPDATE has locked rows. */
     private final Set<String> withLockedRows = new HashSet<>();
 
     private SessionValues session;
     private Counts sessionCounts = new Counts(0, 0, 0);
-    private Replays replays = Replays.ANYWHERE;
+
+    /** Changed only by {@link #move} and {@link #rollBackTo}. */
+    private RecordState state;
+
     private boolean followsClock;
     private boolean isOneStatement;
     private boolean hasWaitedForTable;
@@ -136,7 +136,7 @@ public final class TransactionRecord implements AutoCloseable {
             TransactionRowids rowids,
             RowLocks.Locker locker,
             RecordServices services) {
-        this.isolation = isolation;
+        state = isolation == Isolation.SERIALIZABLE ? RecordState.SERIALIZABLE : RecordState.WRITE_SET;
         this.session = session;
         this.rowids = rowids;
         this.locker = locker;
@@ -150,11 +150,11 @@ public final class TransactionRecord implements AutoCloseable {
 
     /** Whether every answer must be the same in a replay. Failures and what ROLLBACK TO has undone then stay in the log. */
     public boolean recordsReads() {
-        return isolation == Isolation.SERIALIZABLE;
+        return state.isSerializable();
     }
 
     public boolean locksRows() {
-        return isolation == Isolation.READ_COMMITTED;
+        return !state.isSerializable();
     }
 
     /** Fixes the rowid that a session without one inherits. Otherwise every insert by others would be a conflict. */
@@ -287,7 +287,7 @@ public final class TransactionRecord implements AutoCloseable {
 
     /** Adds a query that replays must answer in the same way; see {@link Read}. */
     public void addRead(Execution query, SqlText text, TableSet inputs) {
-        if (canWait()) {
+        if (state.canWait()) {
             addLockedRows();
             charge(query, text);
             reads.add(new Read(
@@ -305,7 +305,7 @@ public final class TransactionRecord implements AutoCloseable {
         addLockedRows();
         RecordedLog.End start = log.end();
         int bytes = log.add(write.recorded(), write.result(), write.after());
-        if (canWait()) {
+        if (state.canWait()) {
             charge(write, text);
             budget.chargeMemory(bytes);
             steps.add(new Step.Single(
@@ -347,10 +347,12 @@ public final class TransactionRecord implements AutoCloseable {
      * @param rows about how many it has changed
      */
     public void addChanges(RecordedStatement recorded, SqlText text, Footprint footprint, long rows) {
-        StatementResult answer = recorded.rows().orElseThrow().answer();
+        RowChanges changes = recorded.rows().orElseThrow();
+        check(state == RecordState.WRITE_SET || changes.tables().isEmpty(), "changed rows follow a statement");
+        StatementResult answer = changes.answer();
         RecordedLog.End start = log.end();
         log.add(recorded, answer, start.counts().after(answer));
-        if (canWait()) {
+        if (state.canWait()) {
             long work = rows * TransactionConnection.STEPS_PER_ROW;
             budget.chargeRows(work);
             steps.add(new Step.Single(
@@ -433,8 +435,8 @@ public final class TransactionRecord implements AutoCloseable {
     /** Merges the steps since the last savepoint or DDL if they are many. Returns whether it has, which changes their positions. */
     public boolean mergeSteps() {
         int saved = savepoints.isEmpty() ? 0 : savepoints.get(savepoints.size() - 1).steps;
-        int from = logsStatements() ? steps.afterDefinitions(saved) : saved;
-        if (recordsReads() || !isReplayable() || steps.size() - from <= MAX_UNMERGED_STEPS) {
+        int from = state.logsStatements() ? steps.afterDefinitions(saved) : saved;
+        if (recordsReads() || !state.canLendLock() || steps.size() - from <= MAX_UNMERGED_STEPS) {
             return false;
         }
         steps.merge(from, log.end(), locker::excludes);
@@ -508,58 +510,96 @@ public final class TransactionRecord implements AutoCloseable {
         }
     }
 
-    // What a replay depends on.
+    // The state, and its moves.
 
-    /** If it is not, its transaction moves to another state of the database only when it has to wait, or not at all. */
-    public boolean isReplayable() {
-        return canWait() && !hasChangedDefinitions();
+    public RecordState state() {
+        return state;
     }
 
-    /** Whether its transaction can give up the write lock while it waits, even if it then has to take it again. */
-    public boolean canWait() {
-        return replays.arePossible();
-    }
-
-    /** Whether it can be replayed, but only by a holder of the write lock; see {@link Replays}. */
-    public boolean replaysNeedWriteLock() {
-        return replays.needWriteLock();
-    }
-
-    /** Whether it {@link #canWait}, and is a migration; see {@link Replays#changedDefinitions}. */
-    public boolean hasChangedDefinitions() {
-        return replays.changedDefinitions();
-    }
-
-    /** Notes that the statement that is added next is DDL. */
-    public void changeDefinitions() {
-        replays = replays.afterDefinition();
-    }
-
-    /** See {@link Replays#logsStatements}. */
-    public boolean logsStatements() {
-        return replays.logsStatements();
+    private void move(RecordState next) {
+        if (!state.mayBecome(next)) {
+            throw new IllegalStateException("a transaction's record can't go from " + state + " to " + next);
+        }
+        state = next;
     }
 
     /** Notes that the write that is added next can't be logged as rows. */
     public void logStatements() {
-        replays = replays.withStatements();
+        check(locksRows(), "only READ COMMITTED logs rows");
+        if (state == RecordState.WRITE_SET) {
+            move(RecordState.STATEMENTS);
+        }
     }
+
+    /** Notes that the statement that is added next is DDL. */
+    public void changeDefinitions() {
+        if (state.canLendLock()) {
+            move(recordsReads() ? RecordState.SERIALIZABLE_MIGRATION : RecordState.MIGRATION);
+        }
+    }
+
+    /** Notes that the write that is added next is all of its transaction, and has locked its tables. */
+    public void logOnlyWrite() {
+        move(RecordState.ONLY_WRITE);
+    }
+
+    /** Rules out replays. The transaction must have a connection of its own, and keep it. */
+    public void pin() {
+        if (state.canWait()) {
+            move(recordsReads() ? RecordState.SERIALIZABLE_PINNED : RecordState.PINNED);
+        }
+        if (recordsReads()) { // otherwise ROLLBACK TO may make it replayable again
+            budget.spendAll();
+            steps.truncate(0);
+            reads.clear();
+            texts.clear();
+        }
+    }
+
+    /** Like {@link #pin}, but frees all that a replay needs. Not even ROLLBACK TO undoes that. */
+    public void pinForGood() {
+        pin();
+        steps.truncate(0);
+        reads.clear();
+        savepoints.replaceAll(
+                saved -> new Savepoint(saved.name, saved.end, 0, saved.locks, saved.settings, state, saved.tables));
+    }
+
+    /** Pins it if it keeps too much for a replay, unless its row locks rely on replays. */
+    public void trim(ReplayBudget.Retention retention) {
+        if ((recordsReads() || !state.canLendLock()) && budget.exceeds(retention)) {
+            pin();
+        }
+    }
+
+    /** Checks the invariants that {@link RecordState} lists. It takes the same time however long the transaction is. */
+    public void checkInvariants() {
+        int logged = log.end().statements();
+        if (recordsReads()) {
+            check(log.rows().size() == 0 && savepoints.isEmpty(), "it has rows or savepoints");
+            check(state.canWait() || hasRunNothing(), "it keeps steps or reads that nobody can replay");
+        }
+        check(state.logsStatements() || lockedTables.sinceIndex().isEmpty(), "a write has locked tables");
+        check(steps.size() == 0 || steps.get(steps.size() - 1).start().statements() < logged, "a step is not logged");
+        check(reads.isEmpty() || reads.get(reads.size() - 1).position <= logged, "a read is beyond the log");
+        if (!savepoints.isEmpty()) {
+            Savepoint last = savepoints.get(savepoints.size() - 1);
+            check(last.end.statements() <= logged && last.steps <= steps.size(), "a savepoint is beyond the log");
+        }
+    }
+
+    private void check(boolean invariant, String violation) {
+        if (!invariant) {
+            throw new IllegalStateException(
+                    "a transaction's record is inconsistent in state " + state + ": " + violation);
+        }
+    }
+
+    // What a replay depends on.
 
     /** Notes the tables of a write that is logged as a statement. The transaction must have the write lock. */
     public void addLockedTables(Set<String> tables) {
         lockedTables = lockedTables.with(tables, services.tables().appliedIndex());
-    }
-
-    /** Notes a write that is all of its transaction, and has locked its tables. It is logged as a statement, and never replayed. */
-    public void logOnlyWrite() {
-        logStatements();
-        makeUnreplayable();
-        hasLockedForOnlyWrite = true;
-    }
-
-    /** Whether it has locked all that it changes. Once it can't wait, its further writes ignore the locks of others. */
-    public boolean hasAllItsLocks() {
-        return locksRows() && (canWait() || hasLockedForOnlyWrite);
     }
 
     /**
@@ -567,7 +607,7 @@ public final class TransactionRecord implements AutoCloseable {
      * transaction has written, with the same answers. A migration is meant to apply to the newest rows.
      */
     Optional<String> overtakenIn() {
-        if (hasChangedDefinitions() || lockedTables.sinceIndex().isEmpty()) {
+        if (state.isMigration() || lockedTables.sinceIndex().isEmpty()) {
             return Optional.empty();
         }
         boolean haveLocksHeld = services.locks().passes() == passesAtStart;
@@ -582,41 +622,14 @@ public final class TransactionRecord implements AutoCloseable {
         return lockedTables.includes(tables);
     }
 
-    /** Returns the texts of its statements, if it {@link #recordsReads} and {@link #canWait}. */
+    /** Returns the texts of its statements, if it {@link #recordsReads} and can be replayed. */
     public Set<String> texts() {
         return texts;
     }
 
-    /** The transaction must have a connection of its own, and keep it. */
-    public void makeUnreplayable() {
-        replays = replays.nowhere();
-        if (recordsReads()) { // otherwise ROLLBACK TO may make it replayable again
-            budget.spendAll();
-            steps.truncate(0);
-            reads.clear();
-            texts.clear();
-        }
-    }
-
-    /** Whether it is about to be refused more heap, so that it must {@link #forgetReplays}. */
+    /** Whether it is about to be refused more heap, so that it must {@link #pinForGood}. */
     public boolean fillsHeap() {
         return heapBytes() > services.locks().maxRecordBytes();
-    }
-
-    /** Like {@link #makeUnreplayable}, but frees all that a replay needs. Not even ROLLBACK TO undoes that. */
-    public void forgetReplays() {
-        replays = replays.withStatements().nowhere();
-        steps.truncate(0);
-        reads.clear();
-        savepoints.replaceAll(
-                saved -> new Savepoint(saved.name, saved.end, 0, saved.locks, saved.settings, replays, saved.tables));
-    }
-
-    /** Stops keeping what a replay needs if that has become too much, unless its row locks rely on replays. */
-    public void trim(ReplayBudget.Retention retention) {
-        if ((recordsReads() || !isReplayable()) && budget.exceeds(retention)) {
-            makeUnreplayable();
-        }
     }
 
     /** Whether its answers can be checked in the connection's generation of the schema. */
@@ -629,7 +642,7 @@ public final class TransactionRecord implements AutoCloseable {
      * large to prepare, which only a session checks.
      */
     boolean canMoveToNewSchema(TransactionConnection connection) throws SQLException {
-        if (steps.size() > 0 || !canWait() || fitsGeneration(connection)) {
+        if (steps.size() > 0 || !state.canWait() || fitsGeneration(connection)) {
             return false;
         }
         StatementPlanner schema = planner(connection);
@@ -689,7 +702,7 @@ public final class TransactionRecord implements AutoCloseable {
     /** Marks the present, after the SAVEPOINT itself was added. */
     public void addSavepoint(String name) {
         savepoints.add(
-                new Savepoint(name, log.end(), steps.size(), locker.count(), settings.size(), replays, lockedTables));
+                new Savepoint(name, log.end(), steps.size(), locker.count(), settings.size(), state, lockedTables));
     }
 
     public OptionalInt findSavepoint(String name) {
@@ -705,11 +718,12 @@ public final class TransactionRecord implements AutoCloseable {
     /** Forgets what came after a savepoint, and releases its locks. Returns the settings, which must run again. */
     public List<Statement> rollBackTo(int savepoint) {
         Savepoint saved = savepoints.get(savepoint);
+        check(state.mayReturnTo(saved.state), "its savepoint has the state " + saved.state);
         release(savepoint + 1);
         log.truncate(saved.end);
         steps.truncate(saved.steps);
         reads.removeIf(read -> read.position >= saved.end.statements());
-        replays = saved.replays;
+        state = saved.state;
         lockedTables = saved.tables;
         locker.releaseAfter(saved.locks);
         ownSchema = null;
@@ -754,14 +768,9 @@ public final class TransactionRecord implements AutoCloseable {
         return HeapCost.ofArrays(log.end().statements(), log.bytes()) + unbounded;
     }
 
-    /** Whether it has row locks, and has logged all its writes as rows. */
-    public boolean isWriteSet() {
-        return locksRows() && !logsStatements();
-    }
-
     /** Whether its entry names all that it depends on, so that the nodes can check it without a replay on the leader. */
     public boolean fitsAnyBase() {
-        return isWriteSet() && reads.isEmpty() && rowids.lostIn() == null && !needsOldForm();
+        return state == RecordState.WRITE_SET && reads.isEmpty() && rowids.lostIn() == null && !needsOldForm();
     }
 
     /** Returns its entry as it is recorded. */

@@ -102,6 +102,7 @@ public final class Attempt {
         boolean isDone = false;
         try {
             Outcome outcome = run(request.statement, request.text);
+            workspace.checkNoTrial();
             if (outcome instanceof Done done) {
                 recordChecks();
                 if (!isLogged && keepsResults() && record.locksRows()) {
@@ -137,7 +138,7 @@ public final class Attempt {
             return answer(INDEX_UNFINISHED);
         }
         record.inheritRowid(connection);
-        record.makeUnreplayable();
+        record.pin();
         Execution unrun = withoutRunning(connection, now(request.statement));
         keepBarrier(unrun);
         return new Done(unrun.result());
@@ -190,7 +191,7 @@ public final class Attempt {
             if (RedefinedTables.isDefinition(text)) {
                 record.changeDefinitions();
             } else {
-                record.makeUnreplayable();
+                record.pin();
             }
         } else if (head.countsRows()) {
             return writeWithoutLocks(statement);
@@ -245,7 +246,7 @@ public final class Attempt {
     private Outcome writeWithLocks(Statement statement, SqlHead head)
             throws SQLException, TransactionLost, TransactionEndedException {
         StatementWrite asStatement = new StatementWrite(this, statement);
-        if (record.logsStatements()
+        if (record.state().logsStatements()
                 || logsEverything()
                 || !head.countsRows()
                 || head.changesSchema()
@@ -318,7 +319,7 @@ public final class Attempt {
 
     Execution read(Statement query) throws SQLException, TransactionLost, TransactionEndedException {
         Execution run = read(workspace.with(neededSteps()), query);
-        if (record.recordsReads() || (record.logsStatements() && !run.hasFailed() && readsOnlyLockedTables())) {
+        if (record.recordsReads() || (record.state().logsStatements() && !run.hasFailed() && readsOnlyLockedTables())) {
             addCheck(run);
         }
         return run;

@@ -35,10 +35,10 @@ record StatementWrite(Attempt attempt, Statement statement) {
             record.services().locks().countEscalation();
         }
         if (record.fillsHeap()) {
-            record.forgetReplays();
+            record.pinForGood();
         }
         LockSet tables = locksOf(connection, LockMode.UNKNOWN_ROWS, LockMode.READ_ROWS);
-        if (!record.canWait()) {
+        if (!record.state().canWait()) {
             tables = LockSet.ofTables(tables.tables(), LockMode.REMAINING_ROWS);
         }
         if (head().countsRows()) {

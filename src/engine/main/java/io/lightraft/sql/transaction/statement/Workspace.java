@@ -13,6 +13,8 @@ import java.util.function.BooleanSupplier;
 
 /** Where a statement runs on top of its transaction's writes. If it writes, nothing is applied meanwhile. */
 public abstract sealed class Workspace {
+
+    private boolean isInTrial;
     /** Returns the workspace of a transaction whose own connection has all its writes. */
     public static Workspace own(TransactionConnection connection, boolean hasWriteLock) {
         return new Own(connection, hasWriteLock);
@@ -42,16 +44,51 @@ public abstract sealed class Workspace {
     /** Returns those of some steps that the connection doesn't have. */
     abstract BitSet missing(BitSet steps);
 
-    /** Comes before a write that may have to be undone. */
-    abstract void beginTrial() throws SQLException;
+    /** Begins a <i>trial</i>: a write that must be kept, undone or forgotten before the next one begins. */
+    final void beginTrial() throws SQLException {
+        checkNoTrial();
+        begin();
+        isInTrial = true;
+    }
 
-    /** Keeps a write, which has become the record's last step. */
-    abstract void keepWrite() throws SQLException;
+    /** Keeps a write, which has become the record's last step. A write that is kept whatever happens needs no trial. */
+    final void keepWrite() throws SQLException {
+        keep(endTrial());
+    }
 
-    abstract void undoTrial() throws SQLException;
+    /** Undoes the trial, if there is one. That may take the earlier steps off the connection too. */
+    final void undoTrial() throws SQLException {
+        undo(endTrial());
+    }
 
-    /** Ends a write that has changed nothing. Unlike {@link #undoTrial}, it leaves the earlier steps on the connection. */
-    abstract void forgetTrial() throws SQLException;
+    /** Ends a trial that has changed nothing. Unlike {@link #undoTrial}, it leaves the earlier steps on the connection. */
+    final void forgetTrial() throws SQLException {
+        if (!endTrial()) {
+            throw new IllegalStateException("no write is on trial");
+        }
+        forget();
+    }
+
+    final void checkNoTrial() {
+        if (isInTrial) {
+            throw new IllegalStateException("a write was neither kept nor undone");
+        }
+    }
+
+    /** Returns whether there was a trial. */
+    private boolean endTrial() {
+        boolean wasInTrial = isInTrial;
+        isInTrial = false;
+        return wasInTrial;
+    }
+
+    abstract void begin() throws SQLException;
+
+    abstract void keep(boolean wasInTrial) throws SQLException;
+
+    abstract void undo(boolean wasInTrial) throws SQLException;
+
+    abstract void forget() throws SQLException;
 
     /** Keeps the record's steps few. */
     abstract void mergeSteps(TransactionRecord record);
@@ -59,7 +96,6 @@ public abstract sealed class Workspace {
     private static final class Own extends Workspace {
         private final TransactionConnection connection;
         private final boolean hasWriteLock;
-        private boolean isInTrial;
 
         Own(TransactionConnection connection, boolean hasWriteLock) {
             this.connection = connection;
@@ -87,30 +123,28 @@ public abstract sealed class Workspace {
         }
 
         @Override
-        void beginTrial() throws SQLException {
+        void begin() throws SQLException {
             connection.execute("SAVEPOINT _lightraft_attempt");
-            isInTrial = true;
         }
 
         @Override
-        void keepWrite() throws SQLException {
-            if (isInTrial) {
-                isInTrial = false;
+        void keep(boolean wasInTrial) throws SQLException {
+            if (wasInTrial) {
                 connection.execute("RELEASE _lightraft_attempt");
             }
         }
 
         @Override
-        void undoTrial() throws SQLException {
-            if (isInTrial) {
+        void undo(boolean wasInTrial) throws SQLException {
+            if (wasInTrial) {
                 connection.execute("ROLLBACK TO _lightraft_attempt");
-                keepWrite();
+                connection.execute("RELEASE _lightraft_attempt");
             }
         }
 
         @Override
-        void forgetTrial() throws SQLException {
-            undoTrial();
+        void forget() throws SQLException {
+            undo(/* wasInTrial= */ true);
         }
 
         @Override
@@ -201,22 +235,22 @@ public abstract sealed class Workspace {
         }
 
         @Override
-        void beginTrial() {
-            // It is undone with all the others, which are replayed when they are needed.
+        void begin() {
+            // A write is undone together with the earlier steps, which are replayed when they are needed.
         }
 
         @Override
-        void keepWrite() {
+        void keep(boolean wasInTrial) {
             present().ifPresent(steps -> steps.set(record.steps().size() - 1));
         }
 
         @Override
-        void undoTrial() {
+        void undo(boolean wasInTrial) {
             turn.rollBack();
         }
 
         @Override
-        void forgetTrial() {
+        void forget() {
             // The connection is as it was.
         }
 
