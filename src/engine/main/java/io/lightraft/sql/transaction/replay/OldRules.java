@@ -49,7 +49,7 @@ public record OldRules(TransactionConnection connection) {
 
     /** Whether these changes have an old form. With {@code keepsResults} that must be one statement, which gives their answer. */
     public boolean canLog(TransactionRecord record, RowChanges changes, boolean keepsResults) throws SQLException {
-        if (record.rowBytes().size() > MAX_ROW_BYTES || changes.answer() instanceof StatementResult.Failed) {
+        if (record.writeSet().bytes() > MAX_ROW_BYTES || changes.answer() instanceof StatementResult.Failed) {
             return false;
         }
         List<KeyedWrite> writes = KeyedWrite.allIn(changes, connection.privateSchema());
@@ -61,7 +61,7 @@ public record OldRules(TransactionConnection connection) {
 
     /** Returns the entry of a transaction that is a {@link RecordState#WRITE_SET}, and was just replayed. */
     public LogEntry ofWriteSet(TransactionRecord record, IdempotencyKey key) throws SQLException {
-        RecordedLog log = new RecordedLog(record.services().database());
+        RecordedLog log = new RecordedLog(record.services().newSpool());
         log.startWith(new Counts(
                 Objects.requireNonNullElse(record.session().rowid(), 0L),
                 record.session().changes(),
@@ -167,7 +167,7 @@ public record OldRules(TransactionConnection connection) {
                 Integer.MAX_VALUE,
                 2 * MAX_ROW_BYTES);
         WriteText text = record.planner(connection).write(sent.statement().sql());
-        try (Spool out = new Spool(record.services().database())) {
+        try (Spool out = record.services().newSpool()) {
             if (!(connection.capture(text, sent, TableSet.ALL, alone, out) instanceof Capture.Captured again)
                     || !ExpectedResult.of(changes.answer()).matches(again.result())) {
                 return false;

@@ -1,6 +1,7 @@
 package io.lightraft.sql.transaction.replay;
 
 import io.lightraft.sql.command.Rules;
+import io.lightraft.sql.rows.Spool;
 import io.lightraft.sql.stats.StatementStats;
 import io.lightraft.sql.transaction.connection.TransactionConnections;
 import io.lightraft.sql.transaction.lock.RowLocks;
@@ -22,4 +23,9 @@ public record RecordServices(
         StatementStats replays,
         Path database,
         long maxRowBytes,
-        BooleanSupplier hasWriteSets) {}
+        BooleanSupplier hasWriteSets) {
+
+    Spool newSpool() {
+        return new Spool(database);
+    }
+}

@@ -13,16 +13,14 @@ import io.lightraft.sql.rows.Spool;
 import io.lightraft.sql.table.RunningHash;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
-import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * The statements that a transaction's COMMIT appends, already encoded, so that a long one needs no extra memory. Their rows
- * are in a spool. The rows after those of the last statement are <i>pending</i>, and go to the next one that has rows.
+ * are in its {@link WriteSet}.
  */
 final class RecordedLog implements AutoCloseable {
 
@@ -35,16 +33,13 @@ final class RecordedLog implements AutoCloseable {
     record End(int statements, long digest, Counts counts) {}
 
     private final List<byte[]> encoded = new ArrayList<>();
-    private final Spool rows;
-
-    /** Where the rows of each statement end. */
-    private long[] rowEnds = new long[4];
+    private final WriteSet writeSet;
 
     private long bytes;
     private End end = new End(0, 0, new Counts(0, 0, 0));
 
-    RecordedLog(Path database) {
-        rows = new Spool(database);
+    RecordedLog(Spool rows) {
+        writeSet = new WriteSet(rows);
     }
 
     End end() {
@@ -56,8 +51,8 @@ final class RecordedLog implements AutoCloseable {
         return bytes;
     }
 
-    Spool rows() {
-        return rows;
+    WriteSet writeSet() {
+        return writeSet;
     }
 
     /** Sets the counts that the first statement begins with. */
@@ -65,33 +60,11 @@ final class RecordedLog implements AutoCloseable {
         end = new End(0, 0, counts);
     }
 
-    private long rowsBefore(int position) {
-        return position == 0 ? 0 : rowEnds[position - 1];
-    }
-
-    RowChanges pending(List<String> tables, StatementResult answer) {
-        long start = rowsBefore(encoded.size());
-        long length = rows.size() - start;
-        return new RowChanges(tables, answer, length, () -> rows.read(start, length));
-    }
-
-    boolean hasPending() {
-        return rows.size() > rowsBefore(encoded.size());
-    }
-
-    void dropPendingAfter(long size) {
-        rows.truncate(Math.max(size, rowsBefore(encoded.size())));
-    }
-
     /** Adds a statement that leaves this result and these counts after those of the {@link #end}, and returns its size. */
     int add(RecordedStatement recorded, StatementResult result, Counts after) {
         byte[] statement = CommandCodec.encode(recorded);
         int position = encoded.size();
-        if (position == rowEnds.length) {
-            rowEnds = Arrays.copyOf(rowEnds, position + position / 2);
-        }
-        rowEnds[position] =
-                rowsBefore(position) + recorded.rows().map(RowChanges::length).orElse(0L);
+        writeSet.addSegment(recorded.rows().map(RowChanges::length).orElse(0L));
         encoded.add(statement);
         bytes += statement.length;
         end = new End(encoded.size(), RunningHash.fold(end.digest, position, List.of(result)), after);
@@ -99,7 +72,7 @@ final class RecordedLog implements AutoCloseable {
     }
 
     RecordedStatement get(int position) {
-        return CommandCodec.decodeRecorded(encoded.get(position), length -> rows.read(rowsBefore(position), length));
+        return CommandCodec.decodeRecorded(encoded.get(position), length -> writeSet.read(position));
     }
 
     Stream<RecordedStatement> statements() {
@@ -117,7 +90,7 @@ final class RecordedLog implements AutoCloseable {
         while (encoded.size() > earlier.statements) {
             bytes -= encoded.remove(encoded.size() - 1).length;
         }
-        rows.truncate(rowsBefore(encoded.size()));
+        writeSet.truncate(encoded.size());
         end = earlier;
     }
 
@@ -130,12 +103,12 @@ final class RecordedLog implements AutoCloseable {
             if (piece == 0 || piece % 2 == 1) {
                 return new ByteArrayInputStream(piece == 0 ? head : encoded.get(position));
             }
-            return rows.read(rowsBefore(position), rowEnds[position] - rowsBefore(position));
+            return writeSet.read(position);
         });
     }
 
     @Override
     public void close() {
-        rows.close();
+        writeSet.close();
     }
 }

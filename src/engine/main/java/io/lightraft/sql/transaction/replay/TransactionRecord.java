@@ -15,7 +15,6 @@ import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.memory.HeapCost;
-import io.lightraft.sql.rows.Spool;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.Isolation;
@@ -31,7 +30,6 @@ import io.lightraft.sql.transaction.rowid.TransactionRowids;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -106,9 +104,6 @@ public final class TransactionRecord implements AutoCloseable {
     /** The tables that its logged statements have locked as a whole. */
     private LockedTables lockedTables = LockedTables.NONE;
 
-    /** The tables in which FOR UPDATE has locked rows. */
-    private final Set<String> withLockedRows = new HashSet<>();
-
     private SessionValues session;
     private Counts sessionCounts = new Counts(0, 0, 0);
 
@@ -141,7 +136,7 @@ public final class TransactionRecord implements AutoCloseable {
         this.rowids = rowids;
         this.locker = locker;
         this.services = services;
-        log = new RecordedLog(services.database());
+        log = new RecordedLog(services.newSpool());
         passesAtStart = services.locks().passes();
         if (session.rowid() != null) {
             startWith(session.rowid(), session.changes());
@@ -319,19 +314,8 @@ public final class TransactionRecord implements AutoCloseable {
         }
     }
 
-    /** Returns the spool to which the changes of the next statement go, and the rows that FOR UPDATE has locked. */
-    public Spool rowBytes() {
-        return log.rows();
-    }
-
-    /** Cuts the {@link #rowBytes} off, but keeps those that a statement has taken meanwhile. */
-    public void dropPendingRowsAfter(long size) {
-        log.dropPendingAfter(size);
-    }
-
-    /** Returns all that was appended to the {@link #rowBytes} since the last statement. */
-    public RowChanges pendingChanges(Collection<String> tables, StatementResult answer) {
-        return log.pending(List.copyOf(tables), answer);
+    public WriteSet writeSet() {
+        return log.writeSet();
     }
 
     /** Returns the changes of the statements that have written a table. */
@@ -342,7 +326,7 @@ public final class TransactionRecord implements AutoCloseable {
     }
 
     /**
-     * Adds a statement of which every node applies the {@link #pendingChanges}.
+     * Adds a statement of which every node applies the {@link WriteSet#pending} rows.
      *
      * @param rows about how many it has changed
      */
@@ -362,10 +346,10 @@ public final class TransactionRecord implements AutoCloseable {
 
     /** Gives the rows that FOR UPDATE has locked since the last write a place in the log. */
     public void addLockedRows() {
-        if (log.hasPending()) {
+        if (writeSet().hasPending()) {
             Counts counts = logCounts();
             RowChanges locked =
-                    pendingChanges(List.of(), new StatementResult.Changed(counts.rowsAffected(), counts.rowid()));
+                    writeSet().pending(List.of(), new StatementResult.Changed(counts.rowsAffected(), counts.rowid()));
             addChanges(
                     new RecordedStatement(LOCKED_ROWS, new RecordedStatement.Moment(0, 0), locked),
                     SqlTexts.one(LOCKED_ROWS.sql()),
@@ -375,7 +359,7 @@ public final class TransactionRecord implements AutoCloseable {
     }
 
     /**
-     * Runs a write with the connection's hooks, and appends its changes to the {@link #rowBytes}.
+     * Runs a write with the connection's hooks, and appends its changes to the {@link #writeSet}.
      *
      * @param leftOut the steps in its tables that the connection doesn't have
      * @param takenRowids by tables in lower case, rowids that generated ones must pass although they are not reserved
@@ -399,13 +383,13 @@ public final class TransactionRecord implements AutoCloseable {
                                 rowids.highestOfOthers(
                                         table, takenRowids.getOrDefault(AsciiCase.lower(table), Long.MIN_VALUE))),
                 sequence -> drawsAtOnce
-                        && !withLockedRows.contains(sequence)
+                        && !writeSet().mayHaveLockedRowsIn(sequence)
                         && !steps.mayHaveWritten(TableSet.of(sequence)),
                 settings().has(Setting.FOREIGN_KEYS),
                 Math.min(locker.room(), locker.limitPerWrite()),
-                services.maxRowBytes() - log.rows().size());
+                services.maxRowBytes() - writeSet().bytes());
         connection.continueFrom(sessionCounts);
-        return connection.capture(text, write, tables, context, log.rows());
+        return connection.capture(text, write, tables, context, writeSet().spool());
     }
 
     /** Whether a setting is on, after the transaction's own pragmas. */
@@ -576,7 +560,7 @@ public final class TransactionRecord implements AutoCloseable {
     public void checkInvariants() {
         int logged = log.end().statements();
         if (recordsReads()) {
-            check(log.rows().size() == 0 && savepoints.isEmpty(), "it has rows or savepoints");
+            check(writeSet().bytes() == 0 && savepoints.isEmpty(), "it has rows or savepoints");
             check(state.canWait() || hasRunNothing(), "it keeps steps or reads that nobody can replay");
         }
         check(state.logsStatements() || lockedTables.sinceIndex().isEmpty(), "a write has locked tables");
@@ -612,10 +596,6 @@ public final class TransactionRecord implements AutoCloseable {
         }
         boolean haveLocksHeld = services.locks().passes() == passesAtStart;
         return lockedTables.firstChanged(haveLocksHeld ? services.lockless().changes() : services.tables());
-    }
-
-    public void noteLockedRowsIn(String table) {
-        withLockedRows.add(table);
     }
 
     public boolean hasLocked(Set<String> tables) {
@@ -753,7 +733,7 @@ public final class TransactionRecord implements AutoCloseable {
 
     /** Returns the size of its entry. */
     public long entryBytes() {
-        return log.bytes() + log.rows().size();
+        return log.bytes() + writeSet().bytes();
     }
 
     public boolean isTooLongForGroup() {
@@ -763,7 +743,8 @@ public final class TransactionRecord implements AutoCloseable {
     /** Estimates the memory that grows with its statements. */
     public long heapBytes() {
         long unbounded = locksRows()
-                ? (long) STEP_BYTES * (steps.size() + reads.size()) + log.rows().heapBytes()
+                ? (long) STEP_BYTES * (steps.size() + reads.size())
+                        + writeSet().spool().heapBytes()
                 : 0;
         return HeapCost.ofArrays(log.end().statements(), log.bytes()) + unbounded;
     }

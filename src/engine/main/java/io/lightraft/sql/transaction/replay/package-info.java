@@ -1,5 +1,5 @@
 /**
- * What the leader keeps of a transaction ({@code TransactionRecord}, with a {@code RecordState}), and how it puts those rows back, or runs those
+ * What the leader keeps of a transaction ({@code TransactionRecord}, with its {@code RecordState} and {@code WriteSet}), and how it puts those rows back, or runs those
  * statements again, on a later state ({@code Replayer}). {@code Steps} knows which earlier writes a statement needs, and
  * {@code ReplayBudget} what they cost. {@code OldRules} logs rows for a cluster that has no write sets yet.
  */

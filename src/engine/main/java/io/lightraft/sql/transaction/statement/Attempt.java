@@ -89,7 +89,7 @@ public final class Attempt {
         this.workspace = workspace;
         this.request = request;
         locks = new StatementLocks(record, request);
-        rowsMark = record.rowBytes().size();
+        rowsMark = record.writeSet().bytes();
     }
 
     /** Runs the statement. One that changes more than rows needs the write lock. */
@@ -114,7 +114,7 @@ public final class Attempt {
             return outcome;
         } finally {
             if (!isDone) {
-                record.dropPendingRowsAfter(rowsMark);
+                record.writeSet().dropPendingAfter(rowsMark);
             }
         }
     }
@@ -122,12 +122,12 @@ public final class Attempt {
     /** Gives a statement that has changed nothing its place in the log, if a repeated request needs its result. */
     private void keepAnswer(StatementResult result) {
         boolean isNeeded =
-                request.logging == Logging.EVERY_STATEMENT || record.rowBytes().size() > rowsMark;
+                request.logging == Logging.EVERY_STATEMENT || record.writeSet().bytes() > rowsMark;
         if (isNeeded && record.services().hasWriteSets().getAsBoolean()) {
-            RowChanges none = record.pendingChanges(List.of(), result);
+            RowChanges none = record.writeSet().pending(List.of(), result);
             addChanges(now(request.statement), none, Footprint.INERT, /* rows= */ 1);
         } else {
-            record.dropPendingRowsAfter(rowsMark);
+            record.writeSet().dropPendingAfter(rowsMark);
         }
     }
 
@@ -365,7 +365,7 @@ public final class Attempt {
     private void keep(Execution write, Footprint footprint) throws SQLException {
         recordChecks();
         if (keepsResults()) {
-            record.dropPendingRowsAfter(rowsMark); // they would take a place in the log
+            record.writeSet().dropPendingAfter(rowsMark); // they would take a place in the log
         }
         record.addWrite(write, request.text, footprint);
         isLogged = true;
@@ -443,7 +443,7 @@ public final class Attempt {
         if (record.locksRows()) {
             locks.drop();
             checks.clear();
-            record.dropPendingRowsAfter(rowsMark);
+            record.writeSet().dropPendingAfter(rowsMark);
         }
     }
 

@@ -24,7 +24,7 @@ final class LockedRows {
     static void record(
             TransactionRecord record, TransactionConnection connection, QueryPlan plan, StatementResult.Rows found)
             throws SQLException {
-        ChangeWriter out = new ChangeWriter(record.rowBytes());
+        ChangeWriter out = new ChangeWriter(record.writeSet().spool());
         for (int i = 0; i < plan.sources().size(); i++) {
             QueryPlan.Source source = plan.sources().get(i);
             StoredTable table = connection
@@ -35,7 +35,7 @@ final class LockedRows {
             if (table == null || source.mode() == LockMode.KEY_SHARE) { // others may update such a row
                 continue;
             }
-            record.noteLockedRowsIn(source.table().name());
+            record.writeSet().noteLockedRowsIn(source.table().name());
             for (RowId id : plan.rows(found, i)) {
                 List<@Nullable Object> row = table.read(connection.rawStatements(), id.key());
                 try {

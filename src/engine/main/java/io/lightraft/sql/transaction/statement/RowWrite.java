@@ -63,7 +63,7 @@ final class RowWrite {
         workspace = attempt.workspace;
         locks = attempt.locks;
         analysis = record.analysis(attempt.request.text());
-        rowsMark = record.rowBytes().size();
+        rowsMark = record.writeSet().bytes();
     }
 
     Outcome run() throws SQLException, TransactionLost, TransactionEndedException {
@@ -155,7 +155,7 @@ final class RowWrite {
 
     private void undo() throws SQLException {
         workspace.undoTrial();
-        record.dropPendingRowsAfter(rowsMark);
+        record.writeSet().dropPendingAfter(rowsMark);
     }
 
     private Outcome finish(Trial trial) throws SQLException, TransactionEndedException, NotCaptured {
@@ -170,7 +170,7 @@ final class RowWrite {
             record.setSessionCounts(run.after());
             return attempt.answerWithoutChange(run.result());
         }
-        RowChanges changes = record.pendingChanges(rows.tables(), attempt.answerForLog(run));
+        RowChanges changes = record.writeSet().pending(rows.tables(), attempt.answerForLog(run));
         TransactionConnection connection = run.connection();
         if (record.needsOldForm() && !new OldRules(connection).canLog(record, changes, attempt.keepsResults())) {
             throw new NotCaptured(Capture.Missed.UNSUPPORTED);
