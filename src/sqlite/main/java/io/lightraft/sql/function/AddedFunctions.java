@@ -10,7 +10,7 @@ import org.sqlite.SQLiteConnection;
 
 /**
  * The deterministic functions and the collation that version 5 of the rules adds to SQLite. A schema may use them, so
- * every connection that opens a database needs them.
+ * every connection that opens a database needs them. A further one must ask the rules whether it is in force.
  */
 public final class AddedFunctions {
 
