@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A copy has the damage of its source, so only {@linkplain Frame.Witness#INDEPENDENT independent} voters are witnesses.
  * A hash is proven if at least two witnesses have it, and they are a majority even if all silent voters turn out to be
- * witnesses against it.
+ * witnesses against it. A node that may have dropped a write which a differing node has applied is no witness: a client may
+ * have been told that the write succeeded, and rebuilding that node would lose it.
  */
 final class Comparison {
 
@@ -65,7 +66,7 @@ final class Comparison {
             Frame.Hash report = reports.get(voter);
             if (report == null || report.witness() == Frame.Witness.INDEPENDENT) {
                 possibleWitnesses++;
-                if (report != null && counted.test(report)) {
+                if (report != null && counted.test(report) && !mayLackWrites(report)) {
                     votes.merge(report.hash(), 1, Integer::sum);
                 }
             }
@@ -75,6 +76,17 @@ final class Comparison {
                 .filter(vote -> vote.getValue() >= needed)
                 .map(Map.Entry::getKey)
                 .findFirst();
+    }
+
+    /** Whether a node may have dropped a write that a node with another hash has applied. */
+    boolean mayLackWrites(Frame.Hash report) {
+        return reports.values().stream()
+                .anyMatch(other -> !other.hash().equals(report.hash()) && !hasDroppedAllOf(other, report));
+    }
+
+    private static boolean hasDroppedAllOf(Frame.Hash one, Frame.Hash other) {
+        return one.dropped().isPresent()
+                && other.dropped().filter(one.dropped().get()::includes).isPresent();
     }
 
     /** Returns the hash that is proven, or that all voters have: then there is no other state that copies could outvote. */

@@ -1,5 +1,6 @@
 package io.lightraft.node.health;
 
+import io.lightraft.common.HowTo;
 import io.lightraft.node.api.state.StateDamage;
 import io.lightraft.node.transport.frame.Frame;
 import java.util.HashSet;
@@ -20,9 +21,11 @@ final class DamageResponse {
     private final long self;
     private final StateDamage damage;
     private final Quarantine quarantine;
+    private final HowTo howTo;
     private final Set<Long> damagedPeers = new HashSet<>();
 
-    DamageResponse(long self, StateDamage damage, Quarantine quarantine) {
+    DamageResponse(long self, StateDamage damage, Quarantine quarantine, HowTo howTo) {
+        this.howTo = howTo;
         this.self = self;
         this.damage = damage;
         this.quarantine = quarantine;
@@ -40,6 +43,10 @@ final class DamageResponse {
     }
 
     void update(List<Long> voters) {
+        quarantine.setDifferingRows(damage.differingRows()
+                .map(rows -> rows + " The write may have been computed from a damaged row. Check the data, then end"
+                        + " this alarm with " + howTo.trust() + ".")
+                .orElse(null));
         boolean repairable = voters.stream().anyMatch(id -> id != self && !damagedPeers.contains(id));
         damage.setRemedy(repairable ? StateDamage.Remedy.OTHER_NODE : StateDamage.Remedy.NONE);
         String advice = repairable

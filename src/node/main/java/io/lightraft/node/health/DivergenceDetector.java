@@ -37,7 +37,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * Nodes with another release of SQLite or another processor may compute different results without being wrong. They
- * don't count for a majority against this node, so a difference from them is only an alarm.
+ * don't count for a majority against this node, so a difference from them is only an alarm. Nor do nodes that have
+ * dropped a write which this one has applied.
  *
  * <p>There are two hashes. The running hash of what the writes did is cheap, and the leader asks for it every second. The
  * hash of all content is computed when an operator asks for it, when the rules or the engines change, and by the
@@ -129,7 +130,7 @@ public final class DivergenceDetector {
         engines = new MemberEngines(self, hashes.engine(), quarantine);
         record = quarantine.record();
         generation = record.generation();
-        damage = new DamageResponse(self, hashes.damage(), quarantine);
+        damage = new DamageResponse(self, hashes.damage(), quarantine, howTo);
         damage.update(membership.get().voters());
         contentAlarm = record.dispute.get().orElse(null);
         quarantine.alarm(contentAlarm);
@@ -192,7 +193,7 @@ public final class DivergenceDetector {
             throw new ReplicaException.Rejected(
                     "a node runs an older release. Nothing was done; upgrade all nodes, then retry.");
         }
-        Frame.Trusted choice = new Frame.Trusted(index, report.hash());
+        Frame.Trusted choice = new Frame.Trusted(index, report.hash(), report.dropped());
         broadcast.accept(choice);
         received(choice);
     }
@@ -200,8 +201,15 @@ public final class DivergenceDetector {
     public void received(Frame.Trusted choice) {
         Comparison comparison = comparisons.get(new Subject(true, choice.index()));
         Frame.Hash own = comparison == null ? null : comparison.reportOf(self);
-        if (own != null && !own.hash().equals(choice.hash())) {
-            String why = "the content differs from that of the node which an operator trusts, as of index "
+        if (own == null) {
+            return;
+        }
+        hashes.damage().dismissDifferingRows();
+        // With equal content, the running hashes would still differ for good, and no majority would end that.
+        boolean hasDroppedOthers =
+                choice.dropped().isPresent() && !choice.dropped().equals(own.dropped());
+        if (!own.hash().equals(choice.hash()) || hasDroppedOthers) {
+            String why = "the state differs from that of the node which an operator trusts, as of index "
                     + choice.index() + ".";
             record.dispute.set(Optional.of(why)); // so that the file is kept, in case the choice was wrong
             quarantine.enter(why);
@@ -304,6 +312,9 @@ public final class DivergenceDetector {
         generation = record.generation();
         hasDoubt = record.witness() != Frame.Witness.INDEPENDENT;
         record.damage.set(Optional.empty());
+        if (quarantine.reason() != null) {
+            hashes.damage().dismissDifferingRows(); // this node was the wrong one, so the leader's rows were right
+        }
         quarantine.lift();
     }
 
@@ -321,7 +332,13 @@ public final class DivergenceDetector {
 
     private void announce(Subject subject, ContentDigest digest) {
         Frame.Hash report = new Frame.Hash(
-                subject.content(), subject.index(), digest.hash(), hashes.engine(), record.witness(), digest.parts());
+                subject.content(),
+                subject.index(),
+                digest.hash(),
+                hashes.engine(),
+                record.witness(),
+                digest.parts(),
+                hashes.droppedWrites(subject.index()));
         broadcast.accept(report);
         add(self, report);
     }
@@ -393,17 +410,24 @@ public final class DivergenceDetector {
 
     private void dispute(Subject subject, Comparison comparison, Frame.Hash own) {
         List<Long> copies = comparison.nodesWith(report -> report.witness() == Frame.Witness.COPY);
+        List<Long> droppers = comparison.nodesWith(comparison::mayLackWrites);
         String text = difference(subject, comparison, own) + ". There is no majority to decide which is correct"
-                + (copies.isEmpty() ? "" : " (unconfirmed copies don't count: " + NodeId.namesOfRaftIds(copies) + ")");
+                + notCounted("unconfirmed copies", copies)
+                + notCounted("nodes that may have dropped a write which another has applied", droppers);
         if (subject.content()) {
             text += ", so no node is rebuilt. Read the data on each node, then choose the right one with "
                     + howTo.trust() + ".";
             record.dispute.set(Optional.of(text));
         } else {
-            text += "; run " + howTo.verify() + ".";
+            text += "; run " + howTo.verify()
+                    + (droppers.isEmpty() ? "." : ", then choose the right node with " + howTo.trust() + ".");
             hasDoubt |= runningAlarm == null && contentAlarm == null; // only the content can name the table
         }
         setAlarm(subject, text);
+    }
+
+    private static String notCounted(String who, List<Long> ids) {
+        return ids.isEmpty() ? "" : " (" + who + " don't count: " + NodeId.namesOfRaftIds(ids) + ")";
     }
 
     private static String difference(Subject subject, Comparison comparison, Frame.Hash own) {

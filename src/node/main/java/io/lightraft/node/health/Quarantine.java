@@ -28,6 +28,7 @@ public final class Quarantine {
     private volatile @Nullable String damage;
 
     private volatile @Nullable String alarm;
+    private volatile @Nullable String differingRows;
     private volatile @Nullable String mathWarning;
     private volatile @Nullable String engineWarning;
 
@@ -57,7 +58,10 @@ public final class Quarantine {
 
     /** Whether this node knows that its own data or another node's is wrong. */
     public boolean knowsOfWrongData() {
-        return reason != null || alarm != null || record.damage.get().isPresent();
+        return reason != null
+                || alarm != null
+                || differingRows != null
+                || record.damage.get().isPresent();
     }
 
     /** Why this node is in quarantine; null when it is not. */
@@ -69,10 +73,15 @@ public final class Quarantine {
     /** A difference between the nodes that does not prove this one wrong; null when there is none. */
     public @Nullable String alarm() {
         String unrepaired = damage == null ? record.damage.get().orElse(null) : null;
-        String all = Stream.of(unrepaired, alarm, engineWarning, mathWarning)
+        String all = Stream.of(unrepaired, alarm, differingRows, engineWarning, mathWarning)
                 .filter(Objects::nonNull)
                 .collect(Collectors.joining(" "));
         return all.isEmpty() ? null : all;
+    }
+
+    /** Sets the alarm about rows that were not as the leader had found them. Null clears it. */
+    void setDifferingRows(@Nullable String description) {
+        differingRows = description;
     }
 
     /** Sets the warning that nodes compute math functions differently, which may make them diverge. Null clears it. */

@@ -3,6 +3,7 @@ package io.lightraft.node.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.common.ContentDigest;
+import io.lightraft.common.DroppedWrites;
 import io.lightraft.common.HowTo;
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.ContentHashes;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -53,8 +55,13 @@ class DivergenceDetectorTests {
                 HowTo.SERVER);
     }
 
+    private static Frame.Hash hash(boolean content, long index, String hash, String engine) {
+        return new Frame.Hash(
+                content, index, hash, engine, Frame.Witness.INDEPENDENT, List.of(), Optional.of(DroppedWrites.NONE));
+    }
+
     private void report(long from, long index, String hash) {
-        detector.received(from, new Frame.Hash(false, index, hash, ENGINE), false);
+        detector.received(from, hash(false, index, hash, ENGINE), false);
     }
 
     private void lead(long index, String hash) {
@@ -65,7 +72,7 @@ class DivergenceDetectorTests {
     @Test
     void equalNodesTellNoMoreHashesUntilAnEntryIsApplied() {
         lead(7, "a");
-        assertThat(sent).containsExactly(new Frame.Hash(false, 7, "a", ENGINE));
+        assertThat(sent).containsExactly(hash(false, 7, "a", ENGINE));
         detector.openRound(7);
         assertThat(sent).as("again, as there was no answer").hasSize(2);
         report(2, 7, "a");
@@ -81,11 +88,11 @@ class DivergenceDetectorTests {
         CompletableFuture<ContentHashes> asked = new CompletableFuture<>();
         detector.awaitContent(5, asked, new LoopDeadline(1));
         detector.content(5, ContentDigest.of("x"));
-        detector.received(2, new Frame.Hash(true, 5, "x", ENGINE), false);
+        detector.received(2, hash(true, 5, "x", ENGINE), false);
         for (int index = 6; index < 106; index++) {
             lead(index, "a");
         }
-        detector.received(3, new Frame.Hash(true, 5, "x", ENGINE), false);
+        detector.received(3, hash(true, 5, "x", ENGINE), false);
         assertThat(asked).isCompletedWithValueMatching(hashes -> Boolean.TRUE.equals(hashes.equal()));
     }
 
@@ -95,7 +102,7 @@ class DivergenceDetectorTests {
         for (int index = 5; index <= 8; index++) {
             detector.content(index, ContentDigest.of("x" + index));
         }
-        detector.received(2, new Frame.Hash(true, 9, "not computed here yet", ENGINE), false);
+        detector.received(2, hash(true, 9, "not computed here yet", ENGINE), false);
 
         assertThat(detector.latestContentHashes()).extracting(Frame.Hash::hash).containsExactly("x5", "x6", "x7", "x8");
     }
@@ -109,22 +116,22 @@ class DivergenceDetectorTests {
         detector.awaitContent(100, asked, new LoopDeadline(1));
 
         for (int index = 1; index <= 100; index++) {
-            detector.received(2, new Frame.Hash(true, index, "x", ENGINE), false);
+            detector.received(2, hash(true, index, "x", ENGINE), false);
         }
-        detector.received(3, new Frame.Hash(true, 100, "x", ENGINE), false);
+        detector.received(3, hash(true, 100, "x", ENGINE), false);
 
         assertThat(asked).isCompletedWithValueMatching(hashes -> Boolean.TRUE.equals(hashes.equal()));
     }
 
     @Test
     void anOldContentHashThatIsSentAgainEndsNoAlarm() {
-        Frame.Hash old = new Frame.Hash(true, 5, "x", ENGINE);
+        Frame.Hash old = hash(true, 5, "x", ENGINE);
         detector.content(5, ContentDigest.of("x"));
         detector.received(2, old, false);
         detector.received(3, old, false);
         detector.content(6, ContentDigest.of("y"));
-        detector.received(2, new Frame.Hash(true, 6, "y", ENGINE), false);
-        detector.received(3, new Frame.Hash(true, 6, "z", ENGINE), false);
+        detector.received(2, hash(true, 6, "y", ENGINE), false);
+        detector.received(3, hash(true, 6, "z", ENGINE), false);
 
         detector.received(2, old, false);
 
@@ -170,7 +177,7 @@ class DivergenceDetectorTests {
     void nodesWithAnotherEngineDontCountForAMajority() {
         lead(7, "a");
         for (long other : List.of(2L, 3L)) {
-            detector.received(other, new Frame.Hash(false, 7, "b", "3.99 arm64"), false);
+            detector.received(other, hash(false, 7, "b", "3.99 arm64"), false);
         }
         assertThat(quarantine.reason()).isNull();
         assertThat(quarantine.alarm()).isNotNull();
@@ -188,13 +195,13 @@ class DivergenceDetectorTests {
 
     @Test
     void aFollowerAnswersTheLeaderOnceItHasAppliedThatFar() {
-        detector.received(2, new Frame.Hash(false, 9, "a", ENGINE), true);
+        detector.received(2, hash(false, 9, "a", ENGINE), true);
         assertThat(sent).isEmpty();
         detector.applied(8);
         assertThat(sent).isEmpty();
         own.put(9L, "a");
         detector.applied(10);
-        assertThat(sent).containsExactly(new Frame.Hash(false, 9, "a", ENGINE));
+        assertThat(sent).containsExactly(hash(false, 9, "a", ENGINE));
     }
 
     @Test
@@ -202,9 +209,9 @@ class DivergenceDetectorTests {
         CompletableFuture<ContentHashes> all = new CompletableFuture<>();
         detector.awaitContent(5, all, new LoopDeadline(1000));
         detector.content(5, ContentDigest.of("a"));
-        detector.received(2, new Frame.Hash(true, 5, "a", ENGINE), false);
+        detector.received(2, hash(true, 5, "a", ENGINE), false);
         assertThat(all).isNotDone();
-        detector.received(3, new Frame.Hash(true, 5, "b", ENGINE), false);
+        detector.received(3, hash(true, 5, "b", ENGINE), false);
         assertThat(all)
                 .isCompletedWithValue(new ContentHashes(
                         5,
@@ -227,7 +234,7 @@ class DivergenceDetectorTests {
         CompletableFuture<ContentHashes> two = new CompletableFuture<>();
         detector.awaitContent(7, two, new LoopDeadline(1000));
         detector.content(7, ContentDigest.of("a"));
-        detector.received(2, new Frame.Hash(true, 7, "b", ENGINE), false);
+        detector.received(2, hash(true, 7, "b", ENGINE), false);
         detector.expire(1000);
         assertThat(two.join().equal())
                 .as("a difference, although one node is silent")
@@ -243,7 +250,7 @@ class DivergenceDetectorTests {
         report(2, 7, "a");
         assertThat(detector.engines(id -> id != 3)).isEqualTo(ENGINE);
 
-        detector.received(3, new Frame.Hash(false, 7, "a", "3.55.0.0 amd64"), false);
+        detector.received(3, hash(false, 7, "a", "3.55.0.0 amd64"), false);
         assertThat(quarantine.alarm()).contains("this node has 3.53", "node 2 has 3.55.0.");
         assertThat(detector.engines(id -> true)).isEqualTo("3.53 amd64 and 3.55.0.0 amd64");
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lightraft.Seeds;
 import io.lightraft.common.ContentDigest;
+import io.lightraft.common.DroppedWrites;
 import io.lightraft.common.HowTo;
 import io.lightraft.node.api.state.StateDamage;
 import io.lightraft.node.api.state.StateHashes;
@@ -43,6 +44,7 @@ class WitnessTests {
         final DivergenceDetector detector;
         String value = RIGHT;
         Optional<String> damage = Optional.empty();
+        Optional<DroppedWrites> dropped = Optional.of(DroppedWrites.NONE);
         boolean up = true;
 
         Peer(long id) {
@@ -68,6 +70,7 @@ class WitnessTests {
         void copy(long source) throws IOException {
             quarantine.record().markCopy();
             value = node(source).value;
+            dropped = node(source).dropped;
             damage = Optional.empty();
             detector.stateReplaced();
         }
@@ -80,6 +83,15 @@ class WitnessTests {
         @Override
         public String runningHash(long at) {
             return value;
+        }
+
+        void drop(long write) {
+            dropped = dropped.map(earlier -> earlier.plus(write));
+        }
+
+        @Override
+        public Optional<DroppedWrites> droppedWrites(long at) {
+            return dropped;
         }
 
         @Override
@@ -143,6 +155,77 @@ class WitnessTests {
         start(size);
         node(1).value = FLIPPED;
         node(2).copy(1);
+    }
+
+    @Test
+    void nodesThatHaveDroppedAWriteDoNotOutvoteTheOneThatHasAppliedIt() {
+        start(3);
+        node(1).value = FLIPPED;
+        node(2).drop(17);
+        node(3).drop(17);
+        compare();
+        onAll(peer -> peer.detector.openRound(index));
+
+        assertThat(quarantined()).isEmpty();
+        assertThat(peers.values())
+                .allSatisfy(peer ->
+                        assertThat(peer.quarantine.alarm()).contains("may have dropped a write", "/admin/trust"));
+
+        node(2).detector.trust(1, index, id -> Integer.MAX_VALUE);
+        settle();
+        assertThat(quarantined()).containsExactly(2L, 3L);
+    }
+
+    @Test
+    void aNodeThatHasDroppedMoreWritesThanTheMajorityIsOutvoted() {
+        start(3);
+        node(1).value = FLIPPED;
+        for (long write = 1; write <= 200; write++) {
+            long failsEverywhere = write;
+            peers.values().forEach(peer -> peer.drop(failsEverywhere));
+            if (write > 190) {
+                node(1).drop(write * 1_000_003);
+            }
+        }
+        compare();
+
+        assertThat(quarantined()).containsExactly(1L);
+    }
+
+    @Test
+    void itsOwnDroppedWritesDoNotMakeUpForOneThatOnlyItHasApplied() {
+        start(3);
+        node(1).value = FLIPPED;
+        node(1).drop(1_000_003);
+        node(1).drop(2_000_003);
+        node(2).drop(17);
+        node(3).drop(17);
+        compare();
+
+        assertThat(quarantined()).isEmpty();
+    }
+
+    @Test
+    void nodesOfAReleaseThatDoesNotReportDroppedWritesOutvoteNobody() {
+        start(3);
+        node(1).value = FLIPPED;
+        node(2).dropped = Optional.empty();
+        node(3).dropped = Optional.empty();
+        compare();
+
+        assertThat(quarantined()).isEmpty();
+        assertThat(node(1).quarantine.alarm()).contains("/admin/trust");
+    }
+
+    @Test
+    void trustAlsoRebuildsANodeThatHasTheSameContentButHasDroppedOtherWrites() {
+        start(3);
+        node(3).drop(17);
+        compare();
+        node(1).detector.trust(1, index, id -> Integer.MAX_VALUE);
+        settle();
+
+        assertThat(quarantined()).containsExactly(3L);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.lightraft.node.transport;
 
 import io.lightraft.common.ContentDigest;
+import io.lightraft.common.DroppedWrites;
 import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.raft.api.ConfState;
 import io.lightraft.raft.api.Entry;
@@ -10,6 +11,7 @@ import io.lightraft.raft.api.Snapshot;
 import io.lightraft.raft.api.SnapshotMetadata;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -45,8 +47,10 @@ public final class RandomFrames {
                     text(),
                     text(),
                     bool() ? Frame.Witness.COPY : Frame.Witness.DAMAGED,
-                    List.of(new ContentDigest.Part(text(), text()))),
-            () -> new Frame.Trusted(n(), text()),
+                    List.of(new ContentDigest.Part(text(), text())),
+                    Optional.of(DroppedWrites.NONE.plus(n()).plus(-n()))),
+            () -> new Frame.Trusted(n(), text(), Optional.empty()),
+            () -> new Frame.Trusted(n(), text(), Optional.of(DroppedWrites.NONE.plus(n()))),
             () -> new Frame.Presence(standing()),
             () -> new Frame.Join(uuid()),
             () -> new Frame.Admission(uuid(), bool(), n(), n()),

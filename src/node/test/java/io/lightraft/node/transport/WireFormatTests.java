@@ -22,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -60,7 +61,7 @@ class WireFormatTests {
             new Frame.Proposals(RUN, 5, 7, 6, List.of(1000L, 2000L), List.of(new byte[] {1}, new byte[] {2, 3})),
             new Frame.ProposalReplies(RUN, 5, 7, List.of(Frame.ProposalReply.values())),
             new Frame.Hash(true, 9, "5d7c", "3.53 amd64"),
-            new Frame.Trusted(9, "5d7c"),
+            new Frame.Trusted(9, "5d7c", Optional.empty()),
             new Frame.StateWanted(9),
             new Frame.NotMember(9),
             new Frame.Presence(Frame.Standing.FORMED),

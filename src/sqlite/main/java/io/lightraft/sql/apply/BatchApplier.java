@@ -17,7 +17,6 @@ import io.lightraft.sql.memory.HeapBudget;
 import io.lightraft.sql.memory.HeapCost;
 import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.table.AppliedState;
-import io.lightraft.sql.table.InternalTables;
 import io.lightraft.sql.text.SqlHead;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -353,7 +352,7 @@ final class BatchApplier {
                 states.add(next);
                 done.add(outcome == null ? null : work.timed(outcome.results()));
             }
-            InternalTables.write(database.writer(), next);
+            entries.write(next);
         } catch (CommandExecutor.TransactionLost lost) {
             return rollBack();
         }

@@ -1,5 +1,6 @@
 package io.lightraft.sql.apply;
 
+import io.lightraft.common.DroppedWrites;
 import io.lightraft.node.api.LeaseMode;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.state.CommittedEntry;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** Applies one entry of the log to the database, within an open transaction. Confined to the apply worker. */
@@ -251,7 +253,7 @@ final class EntryRunner {
         } else if (command instanceof Command.Register register) {
             InternalTables.register(writer, register.name(), register.value());
         } else if (command instanceof Command.RaiseRules raise) {
-            raiseRules(raise, header);
+            raiseRules(raise, header, from);
         } else {
             throw new IllegalStateException("unsupported command type: " + command.getClass());
         }
@@ -263,11 +265,14 @@ final class EntryRunner {
         return new StatementResult.Rows(List.of(new Column("index", null)), rows, 0, from.lastInsertRowid());
     }
 
-    private void raiseRules(Command.RaiseRules raise, EntryHeader header) throws SQLException {
+    private void raiseRules(Command.RaiseRules raise, EntryHeader header, AppliedState from) throws SQLException {
         if (LineageTable.isIncomplete(database.lineage())) {
             InternalTables.downgradeForNewCluster(database.writer(), raise.version());
         }
         InternalTables.raise(database.writer(), raise.version());
+        if (new Rules(raise.version()).recordsDroppedWrites() && !recordsDroppedWrites()) {
+            InternalTables.write(database.writer(), from.dropped()); // nodes that differ by now must go on differing
+        }
         if (namesFirstRules()) {
             InternalTables.change(database.writer(), Map.of(LeaseMode.SETTING, LeaseMode.ALL.number()));
         }
@@ -342,7 +347,31 @@ final class EntryRunner {
                 after.lastInsertRowid(),
                 after.rowsAffected(),
                 lastSqlIndex,
-                hash);
+                hash,
+                droppedAfter(before, work, after.results(), hash));
+    }
+
+    private DroppedWrites droppedAfter(
+            AppliedState before, DecodedEntry work, List<StatementResult> results, long hash) {
+        if (recordsDroppedWrites()) {
+            OptionalLong mark = WriteMarks.ofDropped(work, results);
+            return mark.isPresent() ? before.dropped().plus(mark.getAsLong()) : before.dropped();
+        }
+        boolean beginsRecord =
+                work.command() instanceof Command.RaiseRules raise && new Rules(raise.version()).recordsDroppedWrites();
+        return beginsRecord ? before.dropped() : DroppedWrites.unrecorded(hash);
+    }
+
+    private boolean recordsDroppedWrites() {
+        return new Rules(database.rulesVersion()).recordsDroppedWrites();
+    }
+
+    /** Writes the state after a batch, within its transaction. */
+    void write(AppliedState next) throws SQLException {
+        InternalTables.write(database.writer(), next);
+        if (recordsDroppedWrites() && !next.dropped().equals(database.state().dropped())) {
+            InternalTables.write(database.writer(), next.dropped());
+        }
     }
 
     /** Whether an entry becomes the one on which later transactions must be based. */

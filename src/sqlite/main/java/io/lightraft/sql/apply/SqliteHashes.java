@@ -2,6 +2,7 @@ package io.lightraft.sql.apply;
 
 import io.lightraft.common.ContentDigest;
 import io.lightraft.common.DaemonThreads;
+import io.lightraft.common.DroppedWrites;
 import io.lightraft.node.api.state.StateHashes;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
@@ -16,8 +17,11 @@ import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +59,10 @@ public final class SqliteHashes implements StateHashes, FileUser {
     private final long[] indexes = new long[MAX_KEPT_HASHES];
 
     private final long[] runningHashes = new long[MAX_KEPT_HASHES];
+    private final DroppedWrites[] dropped = new DroppedWrites[MAX_KEPT_HASHES];
+
+    /** The same as of the latest content hashes, by index. Those may take longer than their slots last. */
+    private final NavigableMap<Long, DroppedWrites> droppedAtContent = new TreeMap<>();
 
     private final List<BiConsumer<Long, ContentDigest>> listeners = new CopyOnWriteArrayList<>();
     private final Set<SQLiteConnection> snapshots = new HashSet<>();
@@ -92,6 +100,7 @@ public final class SqliteHashes implements StateHashes, FileUser {
         for (AppliedState state : states) {
             indexes[slot(state.index())] = state.index();
             runningHashes[slot(state.index())] = state.runningHash();
+            dropped[slot(state.index())] = state.dropped();
         }
     }
 
@@ -101,8 +110,21 @@ public final class SqliteHashes implements StateHashes, FileUser {
 
     @Override
     public synchronized @Nullable String runningHash(long index) {
-        boolean isKept = index > NO_INDEX && indexes[slot(index)] == index;
-        return isKept ? String.format("%016x", runningHashes[slot(index)]) : null;
+        return isKept(index) ? String.format("%016x", runningHashes[slot(index)]) : null;
+    }
+
+    /** Like {@link #runningHash}, as a number. */
+    synchronized OptionalLong runningHashAfter(long index) {
+        return isKept(index) ? OptionalLong.of(runningHashes[slot(index)]) : OptionalLong.empty();
+    }
+
+    private boolean isKept(long index) {
+        return index > NO_INDEX && indexes[slot(index)] == index;
+    }
+
+    @Override
+    public synchronized Optional<DroppedWrites> droppedWrites(long index) {
+        return Optional.ofNullable(isKept(index) ? dropped[slot(index)] : droppedAtContent.get(index));
     }
 
     @Override
@@ -143,6 +165,10 @@ public final class SqliteHashes implements StateHashes, FileUser {
         } catch (SQLException | RuntimeException | OutOfMemoryError e) {
             SqliteConnections.closeAfter(e, snapshot);
             throw e;
+        }
+        droppedAtContent.put(index, database.state().dropped());
+        if (droppedAtContent.size() > 2 * MAX_SNAPSHOTS) {
+            droppedAtContent.pollFirstEntry();
         }
         snapshots.add(snapshot); // the thread needs this object's lock to remove it
         hashingThreads++;
@@ -229,6 +255,7 @@ public final class SqliteHashes implements StateHashes, FileUser {
     public synchronized void resume() {
         suspended = false;
         Arrays.fill(indexes, NO_INDEX);
+        droppedAtContent.clear();
         applied(List.of(database.state()));
     }
 }

@@ -278,4 +278,17 @@ public record Rules(int version) {
     public boolean hasWriteSets() {
         return areAtLeast(9);
     }
+
+    /**
+     * Whether a transaction's base says what can have changed since it ran; see {@link Command.Transaction#premise}. Before,
+     * each node took any difference in its file for a conflict.
+     */
+    public boolean decidesConflictsByLog() {
+        return areAtLeast(10);
+    }
+
+    /** Whether the state has a summary of the writes that had no effect, by which nodes are compared. */
+    public boolean recordsDroppedWrites() {
+        return areAtLeast(10);
+    }
 }

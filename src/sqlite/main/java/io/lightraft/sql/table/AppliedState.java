@@ -1,5 +1,6 @@
 package io.lightraft.sql.table;
 
+import io.lightraft.common.DroppedWrites;
 import io.lightraft.node.api.state.StateMachine.AppliedPosition;
 import io.lightraft.raft.api.ConfState;
 
@@ -11,6 +12,7 @@ import io.lightraft.raft.api.ConfState;
  * @param rowsAffected what changes() returned after the last command
  * @param lastSqlIndex the index of the last entry with statements, on which an interactive transaction is based
  * @param runningHash a hash of the outcomes of all entries; see {@link RunningHash}
+ * @param dropped it is kept in the registry, as it rarely changes
  */
 public record AppliedState(
         long index,
@@ -20,7 +22,8 @@ public record AppliedState(
         long lastInsertRowid,
         long rowsAffected,
         long lastSqlIndex,
-        long runningHash) {
+        long runningHash,
+        DroppedWrites dropped) {
 
     /** Returns a copy of this state, moved to the log position where a cluster begins. */
     public AppliedState at(AppliedPosition beginning, long hash) {
@@ -32,6 +35,7 @@ public record AppliedState(
                 lastInsertRowid,
                 rowsAffected,
                 lastSqlIndex,
-                hash);
+                hash,
+                dropped);
     }
 }

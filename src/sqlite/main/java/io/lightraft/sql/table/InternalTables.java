@@ -1,5 +1,6 @@
 package io.lightraft.sql.table;
 
+import io.lightraft.common.DroppedWrites;
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.LeaseMode;
 import io.lightraft.node.api.Member;
@@ -36,6 +37,9 @@ public final class InternalTables {
 
     /** No new cluster has ever gone back further than to this version. */
     private static final int OLDEST_DOWNGRADE = 3;
+
+    /** The name of {@link AppliedState#dropped} in the registry. */
+    private static final String DROPPED_WRITES = "dropped-writes";
 
     private static final String CREATE_STATE = """
             CREATE TABLE _lightraft_state(
@@ -215,6 +219,7 @@ public final class InternalTables {
             jdbc.query("SELECT name, value FROM _lightraft_registry", row -> {
                 registry.put(row.getString(1), row.getString(2));
             });
+            registry.remove(DROPPED_WRITES);
         }
         return Collections.unmodifiableMap(registry);
     }
@@ -230,7 +235,21 @@ public final class InternalTables {
                         row.getLong("last_insert_rowid"),
                         row.getLong("rows_affected"),
                         row.getLong("last_sql_index"),
-                        row.getLong("outcome_hash")));
+                        row.getLong("outcome_hash"),
+                        new Rules(row.getInt("format_version")).recordsDroppedWrites()
+                                ? readDropped(jdbc)
+                                : DroppedWrites.unrecorded(row.getLong("outcome_hash"))));
+    }
+
+    private static DroppedWrites readDropped(JdbcTemplate jdbc) {
+        List<String> stored =
+                jdbc.queryForList("SELECT value FROM _lightraft_registry WHERE name = ?", String.class, DROPPED_WRITES);
+        return stored.isEmpty() ? DroppedWrites.NONE : DroppedWrites.parse(Objects.requireNonNull(stored.get(0)));
+    }
+
+    /** Stores {@link AppliedState#dropped}, which {@link #write(WriteConnection, AppliedState)} leaves out. */
+    public static void write(WriteConnection writer, DroppedWrites dropped) throws SQLException {
+        writer.execute("INSERT OR REPLACE INTO _lightraft_registry VALUES(?, ?)", DROPPED_WRITES, dropped.text());
     }
 
     public static ClusterLimits readLimits(JdbcTemplate jdbc) {

@@ -29,5 +29,12 @@ public interface StateDamage {
         return false;
     }
 
+    /** Describes the rows that were not as the leader had found them when it wrote them, until they are dismissed. */
+    default Optional<String> differingRows() {
+        return Optional.empty();
+    }
+
+    default void dismissDifferingRows() {}
+
     default void setRemedy(Remedy remedy) {}
 }

@@ -1,6 +1,8 @@
 package io.lightraft.node.api.state;
 
 import io.lightraft.common.ContentDigest;
+import io.lightraft.common.DroppedWrites;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +34,14 @@ public interface StateHashes {
     /** The hash of what all entries up to this one did; null when it is not applied yet, or was applied too long ago. */
     @Nullable
     String runningHash(long index);
+
+    /**
+     * The writes up to this entry that had no effect here. Known at least for the indexes of the {@link #runningHash} and
+     * of the latest content hashes.
+     */
+    default Optional<DroppedWrites> droppedWrites(long index) {
+        return Optional.of(DroppedWrites.NONE);
+    }
 
     /**
      * Sets the listener for content hashes.

@@ -2,8 +2,10 @@ package io.lightraft.node.transport.frame;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.lightraft.common.ContentDigest;
+import io.lightraft.common.DroppedWrites;
 import io.lightraft.raft.api.Message;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.annotation.JsonSerialize;
@@ -112,14 +114,21 @@ public sealed interface Frame {
      * @param engine the sender's SQLite release and processor type; different ones may compute different results
      * @param witness whether the hash counts as a vote
      * @param parts the hashes of the content's parts
+     * @param dropped empty if the sender's release doesn't report them
      */
     record Hash(
-            boolean content, long index, String hash, String engine, Witness witness, List<ContentDigest.Part> parts)
+            boolean content,
+            long index,
+            String hash,
+            String engine,
+            Witness witness,
+            List<ContentDigest.Part> parts,
+            Optional<DroppedWrites> dropped)
             implements Frame {
 
         /** Creates the frame as older releases send it. */
         public Hash(boolean content, long index, String hash, String engine) {
-            this(content, index, hash, engine, Witness.INDEPENDENT, List.of());
+            this(content, index, hash, engine, Witness.INDEPENDENT, List.of(), Optional.empty());
         }
     }
 
@@ -138,8 +147,10 @@ public sealed interface Frame {
 
     /**
      * An operator has declared which content hash at an index is right. Sent only to peers whose release knows this frame.
+     *
+     * @param dropped those of the trusted node; empty if its release or the sender's doesn't report them
      */
-    record Trusted(long index, String hash) implements Frame {}
+    record Trusted(long index, String hash, Optional<DroppedWrites> dropped) implements Frame {}
 
     /**
      * The sender's state is wrong, and it asks the leader for a copy.

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.lightraft.common.ContentDigest;
+import io.lightraft.common.DroppedWrites;
 import io.lightraft.raft.api.Entry;
 import io.lightraft.raft.api.Message;
 import io.lightraft.raft.api.Snapshot;
@@ -73,7 +74,9 @@ public final class FrameCodec {
                 .addMixIn(Entry.class, WithoutKind.class)
                 .addMixIn(Snapshot.class, WithoutKind.class)
                 .addMixIn(ContentDigest.Part.class, WithoutKind.class)
+                .addMixIn(DroppedWrites.class, WithoutKind.class)
                 .addMixIn(Frame.Hash.class, HashLine.Format.class)
+                .addMixIn(Frame.Trusted.class, TrustLine.Format.class)
                 .addMixIn(Message.RequestPreVote.class, PreVoteLine.Format.class)
                 .addMixIn(Message.AppendEntries.class, CommitBeforeEntries.class)
                 .addModule(new RaftDataModule());

@@ -4,7 +4,9 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.lightraft.common.ContentDigest;
+import io.lightraft.common.DroppedWrites;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.annotation.JsonPOJOBuilder;
@@ -22,6 +24,9 @@ final class HashLine {
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         List<ContentDigest.Part> parts();
+
+        @JsonInclude(JsonInclude.Include.NON_ABSENT)
+        Optional<DroppedWrites> dropped();
     }
 
     /** Jackson omits the values that a filter equals. */
@@ -46,6 +51,9 @@ final class HashLine {
     @JsonProperty
     List<ContentDigest.Part> parts = List.of();
 
+    @JsonProperty
+    Optional<DroppedWrites> dropped = Optional.empty();
+
     @JsonCreator
     HashLine(
             @JsonProperty("co") boolean content,
@@ -56,6 +64,7 @@ final class HashLine {
     }
 
     Frame.Hash build() {
-        return new Frame.Hash(required.content(), required.index(), required.hash(), required.engine(), witness, parts);
+        return new Frame.Hash(
+                required.content(), required.index(), required.hash(), required.engine(), witness, parts, dropped);
     }
 }

@@ -1,0 +1,63 @@
+package io.lightraft.common;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A summary of the writes that had no effect on a node, because they failed there or found no row. Equal nodes drop the
+ * same writes. When nodes differ, it shows whether replacing one by the other could lose a write.
+ *
+ * @param sum of the marks of all dropped writes. A mark is a hash that identifies one
+ * @param latest the last marks, oldest first
+ */
+public record DroppedWrites(long sum, List<Long> latest) {
+
+    public static final DroppedWrites NONE = new DroppedWrites(0, List.of());
+
+    /** A node that has dropped more than this since it began to differ can't show that it has applied nothing extra. */
+    private static final int MAX_LATEST = 64;
+
+    private static final int HEX = 16;
+
+    public DroppedWrites {
+        latest = List.copyOf(latest);
+    }
+
+    /** Stands in where drops were not recorded. A hash of all results differs at least when the drops do. */
+    public static DroppedWrites unrecorded(long runningHash) {
+        return new DroppedWrites(runningHash, List.of());
+    }
+
+    public DroppedWrites plus(long mark) {
+        List<Long> marks = new ArrayList<>(latest.subList(latest.size() == MAX_LATEST ? 1 : 0, latest.size()));
+        marks.add(mark);
+        return new DroppedWrites(sum + mark, marks);
+    }
+
+    /** Whether this node is known to have dropped every write that the other has dropped. False if that can't be told. */
+    public boolean includes(DroppedWrites other) {
+        long withoutOwn = sum;
+        for (long mark : latest) {
+            withoutOwn -= other.latest.contains(mark) ? 0 : mark;
+        }
+        return withoutOwn == other.sum;
+    }
+
+    /** Returns the form in which it is stored and sent. */
+    public String text() {
+        return Stream.concat(Stream.of(sum), latest.stream())
+                .map(Long::toHexString)
+                .collect(Collectors.joining(" "));
+    }
+
+    /** @throws IllegalArgumentException if it is not a {@link #text} */
+    public static DroppedWrites parse(String text) {
+        List<Long> numbers = Arrays.stream(text.split(" ", -1))
+                .map(number -> Long.parseUnsignedLong(number, HEX))
+                .toList();
+        return new DroppedWrites(numbers.get(0), numbers.subList(1, numbers.size()));
+    }
+}
