@@ -19,10 +19,10 @@
  * its statements instead, reads too.
  *
  * <ul>
- * <li><b>Every node checks what it applies.</b> Rows are kept only if the old ones, their tables and their keys are as
- *     the leader found them. Statements run again with the clocks and seeds of their first run, and are kept only if they
- *     start after the same entry and give the same digest of results. So a bug in the locking can't make nodes differ; it
- *     only causes a conflict. The write lock merely avoids such conflicts.
+ * <li><b>Every node checks what it applies.</b> It compares the old rows with those that the leader found. A difference is
+ *     a conflict if a write without locks came between ({@code LocklessWrites}), and otherwise raises an alarm. Statements
+ *     run again with the clocks and seeds of their first run, and are kept only if they start after the same entry and give
+ *     the same digest of results. So a bug in the locking can't make nodes differ, and doesn't go unnoticed.
  * <li><b>A serializable transaction can be moved to a later state</b> by replaying it there, reads included. If every
  *     answer is the same, it is equivalent to one that ran entirely there ({@code Replayer}). That is the whole argument
  *     for serializability, of a deferred transaction with a stale snapshot as of a concurrent one. Reads are checked on

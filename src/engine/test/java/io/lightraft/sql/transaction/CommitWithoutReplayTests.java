@@ -3,6 +3,9 @@ package io.lightraft.sql.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.Seeds;
+import io.lightraft.node.api.state.CommittedEntry;
+import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.CommandCodec;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A COMMIT that row locks protect needs no replay, and ends as it would with one. A client's own key forces the replay. */
 class CommitWithoutReplayTests {
@@ -116,6 +120,58 @@ class CommitWithoutReplayTests {
                             .run("INSERT INTO parent(id) VALUES(9)")
                             .ask("COMMIT"))
                     .isEqualTo(Answer.OK);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            10 | SELECT 1                                         | -2
+            10 | %s; UPDATE parent SET n = 7 WHERE id = 2; COMMIT | -2
+            10 | UPDATE parent SET n = 7 WHERE id = 2             | -1
+            9  | SELECT 1                                         | -1
+            """)
+    void itsBaseSaysWhetherAWriteWithoutLocksCameBetween(int rules, String others, long base) {
+        try (ScriptedLeader leader = new ScriptedLeader(directory.resolve("leader"), rules)) {
+            leader.create("CREATE TABLE parent(id INTEGER PRIMARY KEY, n)", "INSERT INTO parent VALUES(1, 0), (2, 0)");
+            Client client = leader.client(BEGIN, "UPDATE parent SET n = 1 WHERE id = 1");
+            leader.client(others.formatted(BEGIN).split("; "));
+
+            client.run("COMMIT");
+
+            CommittedEntry last = leader.log.entries().get(leader.log.entries().size() - 1);
+            assertThat(CommandCodec.decode(last.command()))
+                    .isInstanceOfSatisfying(
+                            Command.Transaction.class,
+                            entry -> assertThat(entry.base()).isEqualTo(base));
+        }
+    }
+
+    /** No node compares definitions any more, and these leave the columns as they are. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            1      | CREATE TRIGGER audit AFTER UPDATE ON parent BEGIN SELECT 1; END
+            1      | ALTER TABLE parent ALTER COLUMN n SET NOT NULL
+            400000 | CREATE TRIGGER audit AFTER UPDATE ON parent BEGIN SELECT 1; END
+            """)
+    void theLeaderFailsItIfItsTableWasRedefined(int bytes, String ddl) {
+        try (ScriptedLeader leader = RandomSchedule.newLeader(directory)) {
+            Client overtaken = leader.client(BEGIN, "UPDATE parent SET n = zeroblob(" + bytes + ") WHERE id = 1");
+            leader.client("BEGIN IMMEDIATE", "ANALYZE", ddl, "COMMIT");
+            int entries = leader.log.entries().size();
+
+            assertThat(overtaken.ask("COMMIT")).startsWith(Answer.CONFLICT);
+            assertThat(leader.log.entries()).hasSize(entries);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 400_000})
+    void aChangeOfAnotherTableDoesNotFailIt(int bytes) {
+        try (ScriptedLeader leader = RandomSchedule.newLeader(directory)) {
+            Client client = leader.client(BEGIN, "UPDATE parent SET n = zeroblob(" + bytes + ") WHERE id = 1");
+            leader.client("CREATE TABLE other(a)");
+
+            assertThat(client.ask("COMMIT")).isEqualTo(Answer.OK);
         }
     }
 

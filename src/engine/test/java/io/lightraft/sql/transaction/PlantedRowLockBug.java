@@ -67,7 +67,7 @@ enum PlantedRowLockBug {
     // The applier's checks
     OLD_ROWS_ARE_NOT_COMPARED(
             "rows/RowApplier.java",
-            " || StoredTable.hashOf(row, oldColumns) != change.oldHash()",
+            " && StoredTable.hashOf(row, oldColumns) == change.oldHash()",
             "",
             "accounts",
             Participants.MIXED),

@@ -1,5 +1,7 @@
 package io.lightraft.sql.transaction;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.lightraft.common.DaemonThreads;
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.state.StateMachine;
@@ -288,5 +290,7 @@ final class ScriptedLeader implements AutoCloseable {
         readers.close();
         watchdog.close();
         machine.close();
+        // Otherwise the leader has vouched for rows that another write has changed, and an update is lost.
+        assertThat(machine.damage().differingRows()).isEmpty();
     }
 }

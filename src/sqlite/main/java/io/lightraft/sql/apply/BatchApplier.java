@@ -333,6 +333,7 @@ final class BatchApplier {
         }
         List<List<StatementResult>> done = new ArrayList<>(batch.size());
         List<AppliedState> states = new ArrayList<>(batch.size());
+        List<DifferingRows.Finding> differences = new ArrayList<>(0);
         AppliedState next = database.state();
         begin(first);
         try {
@@ -347,6 +348,12 @@ final class BatchApplier {
                     database.writer().rollback();
                     begin(work);
                 }
+                if (outcome != null && outcome.ran()) {
+                    database.executor()
+                            .differingRows()
+                            .forEach(row -> differences.add(
+                                    new DifferingRows.Finding(work.entry().index(), row)));
+                }
                 entries.finish(work);
                 next = entries.after(next, work, outcome);
                 states.add(next);
@@ -356,6 +363,7 @@ final class BatchApplier {
         } catch (CommandExecutor.TransactionLost lost) {
             return rollBack();
         }
+        hashes.damage().foundDiffering(differences); // first, as the commit overwrites the old values
         database.willShow(next.index());
         Attempt attempt = commit(batch, done);
         if (attempt instanceof Committed) {

@@ -19,6 +19,7 @@ import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.feed.ChangeRecorder;
 import io.lightraft.sql.function.StepBudget;
 import io.lightraft.sql.guard.Rowids;
+import io.lightraft.sql.rows.DifferingRow;
 import io.lightraft.sql.rows.PrivateSchema;
 import io.lightraft.sql.rows.RowApplier;
 import io.lightraft.sql.table.AppliedState;
@@ -224,6 +225,17 @@ public final class CommandExecutor implements AutoCloseable {
         known.expectRollbacks(Map.of());
         beginCommand(StepBudget.UNLIMITED, true);
         counts.begin(rowid != null ? rowid : previousRowid, session.changes(), 0);
+    }
+
+    /** Like {@link #start(SessionValues, long)}, for a transaction from the log that fits the state. */
+    void start(Command.Transaction transaction, long previousRowid) throws SQLException {
+        start(transaction.session(), previousRowid);
+        rows.assume(transaction.premise(rules));
+    }
+
+    /** See {@link RowApplier#differingRows}. */
+    List<DifferingRow> differingRows() {
+        return rows.differingRows();
     }
 
     /** Returns how many rows the statements on this connection and their triggers have changed so far. */

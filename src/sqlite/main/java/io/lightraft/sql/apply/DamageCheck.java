@@ -12,6 +12,7 @@ import io.lightraft.sql.connection.SqliteConnections;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -43,6 +44,7 @@ public final class DamageCheck implements StateDamage, FileUser {
     private static final int REST_FACTOR = 4;
 
     private final OpenDatabase database;
+    private final DifferingRows differing;
     private final AtomicBoolean suspicion = new AtomicBoolean();
     private volatile Optional<String> finding = Optional.empty();
     private volatile Remedy remedy = Remedy.NONE;
@@ -55,6 +57,7 @@ public final class DamageCheck implements StateDamage, FileUser {
 
     DamageCheck(OpenDatabase database) {
         this.database = database;
+        differing = new DifferingRows(database.file());
     }
 
     /** Whether a row of SQLite's integrity check reports damaged pages. */
@@ -73,6 +76,28 @@ public final class DamageCheck implements StateDamage, FileUser {
             checkOrCompare();
         }
         return isOfPages;
+    }
+
+    /** Keeps rows that are about to be overwritten, and asks for a comparison of the nodes. */
+    void foundDiffering(List<DifferingRows.Finding> rows) {
+        if (!rows.isEmpty()) {
+            differing.add(rows);
+            suspicion.set(true);
+        }
+    }
+
+    DifferingRows differing() {
+        return differing;
+    }
+
+    @Override
+    public Optional<String> differingRows() {
+        return differing.alarm();
+    }
+
+    @Override
+    public void dismissDifferingRows() {
+        differing.dismiss();
     }
 
     /** Looks into the code with which a statement has failed. */

@@ -144,7 +144,7 @@ public final class EntryStatements {
         int reported = 0;
         while (true) {
             begin(transaction);
-            database.executor().start(transaction.session(), database.state().lastInsertRowid());
+            database.executor().start(transaction, database.state().lastInsertRowid());
             Iterator<RecordedStatement> statements = transaction.statements().iterator();
             try {
                 for (int i = 0; i < count; i++) {

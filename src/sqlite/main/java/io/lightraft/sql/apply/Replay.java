@@ -58,7 +58,7 @@ public final class Replay {
         if (mayHaveRows ? !transaction.fits(from.lastSqlIndex()) : transaction.base() != from.lastSqlIndex()) {
             return CommandOutcome.conflict(from);
         }
-        executor.start(transaction.session(), from.lastInsertRowid());
+        executor.start(transaction, from.lastInsertRowid());
         // With a client's own idempotency key, all results are kept in case the request is repeated.
         boolean keepsAll = transaction.key() != null && !transaction.key().isOfTransaction();
         List<StatementResult> results = new ArrayList<>();

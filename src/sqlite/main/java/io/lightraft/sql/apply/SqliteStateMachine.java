@@ -45,6 +45,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.locks.Lock;
 import java.util.function.BiConsumer;
@@ -239,6 +240,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     public static void recoverCopy(
             Path copy, Iterable<List<CommittedEntry>> batches, AppliedPosition after, UUID lineage) throws IOException {
         try (SqliteStateMachine machine = open(copy, ClusterLimits.DEFAULT)) {
+            machine.damage().differing().keepNoFile();
             batches.forEach(machine::applyAll);
             machine.database.recover(after, lineage);
         } catch (FailedEntryException | UnappliableEntryException e) {
@@ -316,6 +318,11 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     /** Returns the hash of the results of all entries so far. It is equal on nodes that applied the same entries. */
     public long runningHash() {
         return database.state().runningHash();
+    }
+
+    /** Returns the {@link #runningHash} as of a recent entry. Thread-safe. */
+    public OptionalLong runningHashAfter(long index) {
+        return hashes.runningHashAfter(index);
     }
 
     /**

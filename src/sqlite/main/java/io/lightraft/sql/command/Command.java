@@ -85,8 +85,34 @@ public sealed interface Command {
         /** The base of a transaction whose {@link RowChanges} name all that it depends on. It fits any state. */
         public static final long ANY_BASE = -1;
 
+        /** Like {@link #ANY_BASE}, if every write since the transaction began has waited for its locks. */
+        public static final long LOCKED_BASE = -2;
+
+        /** What is known about the state that a transaction's rows are applied to, compared with the one they were made on. */
+        public enum Premise {
+            NOTHING,
+            SAME_DEFINITIONS,
+            /** The definitions and the old rows are the same, so a node that has others has found damage. */
+            SAME_ROWS
+        }
+
+        public static boolean fitsAnyState(long base) {
+            return base == ANY_BASE || base == LOCKED_BASE;
+        }
+
         public boolean fits(long lastSqlIndex) {
-            return base == ANY_BASE || base == lastSqlIndex;
+            return fitsAnyState(base) || base == lastSqlIndex;
+        }
+
+        /**
+         * Returns what the leader vouches for, if the transaction {@link #fits}. It has checked one with another base on that
+         * very state, and gives such a base to every transaction that a change of the schema has overtaken.
+         */
+        public Premise premise(Rules rules) {
+            if (!rules.decidesConflictsByLog()) {
+                return Premise.NOTHING;
+            }
+            return base == ANY_BASE ? Premise.SAME_DEFINITIONS : Premise.SAME_ROWS;
         }
 
         @Override

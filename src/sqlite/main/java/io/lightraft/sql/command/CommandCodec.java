@@ -85,6 +85,9 @@ public final class CommandCodec {
     /** The format version that added {@link RowChanges}. */
     private static final int FORMAT_9 = 9;
 
+    /** The format version that added {@link Command.Transaction#LOCKED_BASE}. */
+    private static final int FORMAT_10 = 10;
+
     /** Begins a recorded statement that has {@link PinnedRowids}. Others begin with their clock, which is never this. */
     private static final long HAS_PINS = Long.MIN_VALUE;
 
@@ -133,9 +136,16 @@ public final class CommandCodec {
 
     /** Encodes what precedes a transaction's encoded statements, which the caller appends. */
     public static byte[] encodeHead(Command.Transaction transaction, List<byte[]> statements) {
-        int least = transaction.base() == Command.Transaction.ANY_BASE ? FORMAT_9 : TRANSACTION_FORMAT;
+        int least = formatOfBase(transaction.base());
         int format = statements.stream().mapToInt(CommandCodec::formatOf).reduce(least, Math::max);
         return ValueCodec.bytes(out -> writeHead(out, transaction, format));
+    }
+
+    private static int formatOfBase(long base) {
+        if (base == Command.Transaction.LOCKED_BASE) {
+            return FORMAT_10;
+        }
+        return base == Command.Transaction.ANY_BASE ? FORMAT_9 : TRANSACTION_FORMAT;
     }
 
     private static int formatOf(byte[] statement) {

@@ -1,17 +1,21 @@
 package io.lightraft.sql.rows;
 
+import io.lightraft.sql.command.Command.Transaction.Premise;
 import io.lightraft.sql.command.RowChanges;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.feed.ChangeRecorder;
 import io.lightraft.sql.feed.RawStatements;
+import io.lightraft.sql.feed.RowCodec;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.Token;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,8 +25,10 @@ import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
 
 /**
- * Applies {@link RowChanges} through the {@link PrivateSchema}. It trusts no lock: all nodes refuse a transaction whose
- * tables, old rows or new keys are not as the leader has found them. Confined to the connection's user.
+ * Applies {@link RowChanges} through the {@link PrivateSchema}, and compares each old row with the one that the leader
+ * found. If the log allows for a write in between, a difference is a conflict. Otherwise it is damage: the row is written
+ * all the same, and reported. Rows that can't be written, as their keys are taken, always refuse the transaction. Confined
+ * to the connection's user.
  */
 public final class RowApplier implements AutoCloseable {
 
@@ -42,6 +48,9 @@ public final class RowApplier implements AutoCloseable {
 
     private static final BitSet NO_COLUMNS = new BitSet();
 
+    /** Bounds the heap that the differing rows of one transaction take. */
+    private static final int MAX_DIFFERING_CHARS = 4 << 20;
+
     private static final String RAISE_SEQUENCE =
             "UPDATE main.sqlite_sequence SET seq = max(CAST(seq AS INTEGER), ?2) WHERE name = ?1";
     private static final String ADD_SEQUENCE = "INSERT INTO main.sqlite_sequence VALUES(?1, ?2)";
@@ -52,6 +61,13 @@ public final class RowApplier implements AutoCloseable {
     private final RawStatements statements;
 
     private BooleanSupplier isStopped = () -> false;
+
+    private Premise premise = Premise.NOTHING;
+    private final List<DifferingRow> differingRows = new ArrayList<>(0);
+    private long differingChars;
+
+    /** The differing rows that the statement has deleted, by {@link TableWriter#idOf}. */
+    private final Map<List<Object>, List<@Nullable Object>> deletedDiffering = new HashMap<>(0);
 
     /** Present once the transaction's rows have had a foreign key. */
     private Optional<ForeignKeyCheck> foreignKeys = Optional.empty();
@@ -68,11 +84,22 @@ public final class RowApplier implements AutoCloseable {
         isStopped = condition;
     }
 
+    /** Sets what the log says about the rows until {@link #close}. */
+    public void assume(Premise known) {
+        premise = known;
+    }
+
+    /** Returns the old rows since the last {@link #close} that should have been the leader's, but were not. */
+    public List<DifferingRow> differingRows() {
+        return differingRows;
+    }
+
     public void apply(RowChanges changes, Checks checks) throws SQLException, Mismatch {
         Map<String, StoredTable> loaded = changes.tables().isEmpty()
                 ? Map.of()
                 : schema.load(changes.tables()).orElse(Map.of());
         Optional<TableWriter> table = Optional.empty();
+        deletedDiffering.clear();
         try {
             for (RowChange change : RowChange.allIn(changes)) {
                 if (isStopped.getAsBoolean()) {
@@ -142,7 +169,11 @@ public final class RowApplier implements AutoCloseable {
             table = schema.describe(name).orElseThrow(() -> redefined(name));
             oldColumns = named.columns();
             this.checks = checks;
-            isWritable = isLoaded && table.checksum() == named.checksum();
+            // The text of a definition depends on SQLite's version and on VACUUM, so it may differ between equal nodes.
+            isWritable = isLoaded
+                    && (premise == Premise.NOTHING
+                            ? table.checksum() == named.checksum()
+                            : table.columns().size() == named.columns());
             watched = feed.rowsOf(table.name());
             reportsRowids =
                     table.fullText().isEmpty() && table.definition().hasRowid() && writer.needsRowsOf(table.name());
@@ -154,12 +185,12 @@ public final class RowApplier implements AutoCloseable {
             }
             List<@Nullable Object> before = change instanceof RowChange.OfOldRow old ? oldRow(old) : List.of();
             if (change instanceof RowChange.Insert insert) {
-                write(table.insert(), insert.values(), insert.values());
+                write(table.insert(), withOwnKeptValues(insert), insert.values());
                 if (reportsRowids && insert.values().get(0) instanceof Long rowid) {
                     writer.reportInserted(table.name(), rowid);
                 }
                 checkForeignKeys(before, insert.values(), insert.kept());
-            } else if (change instanceof RowChange.Delete delete) {
+            } else if (change instanceof RowChange.Delete delete && (checks == Checks.NONE || !before.isEmpty())) {
                 write(table.delete(), delete.key(), before);
                 checkForeignKeys(before, List.of(), NO_COLUMNS);
             } else if (change instanceof RowChange.Update update) {
@@ -180,10 +211,42 @@ public final class RowApplier implements AutoCloseable {
                 return List.of();
             }
             List<@Nullable Object> row = table.read(statements, change.key());
-            if (row.isEmpty() || StoredTable.hashOf(row, oldColumns) != change.oldHash()) {
+            if (!row.isEmpty() && StoredTable.hashOf(row, oldColumns) == change.oldHash()) {
+                return row;
+            } else if (premise != Premise.SAME_ROWS || table.isSequence()) { // a draw may outlast its lock
                 throw changedByOthers();
+            } else if (row.isEmpty() && change instanceof RowChange.Update) { // the log has only the changed columns
+                throw new Mismatch("a row of " + Token.quoted(table.name()) + " is missing on this node");
+            }
+            if (differingChars < MAX_DIFFERING_CHARS) {
+                keepDiffering(change, row);
             }
             return row;
+        }
+
+        private void keepDiffering(RowChange.OfOldRow change, List<@Nullable Object> row) {
+            DifferingRow found = DifferingRow.of(table, change.key(), row);
+            differingRows.add(found);
+            differingChars += found.describe().length();
+            if (change instanceof RowChange.Delete && !row.isEmpty()) {
+                deletedDiffering.put(idOf(row), row);
+            }
+        }
+
+        /** A changed unique key is a deletion and an insertion. That must not copy the leader's damage in other columns. */
+        private List<@Nullable Object> withOwnKeptValues(RowChange.Insert insert) {
+            List<@Nullable Object> own =
+                    deletedDiffering.isEmpty() ? null : deletedDiffering.get(idOf(insert.values()));
+            if (own == null) {
+                return insert.values();
+            }
+            List<@Nullable Object> values = new ArrayList<>(insert.values());
+            insert.kept().stream().forEach(column -> values.set(column, own.get(column)));
+            return values;
+        }
+
+        private List<Object> idOf(List<@Nullable Object> row) {
+            return List.of(table.name(), ByteBuffer.wrap(RowCodec.encode(row.subList(0, table.keyLength()))));
         }
 
         private Mismatch changedByOthers() {
@@ -273,5 +336,8 @@ public final class RowApplier implements AutoCloseable {
     public void close() {
         foreignKeys.ifPresent(ForeignKeyCheck::close);
         foreignKeys = Optional.empty();
+        premise = Premise.NOTHING;
+        differingRows.clear();
+        differingChars = 0;
     }
 }

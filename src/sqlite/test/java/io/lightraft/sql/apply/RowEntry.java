@@ -75,6 +75,21 @@ final class RowEntry {
         return add(table, (stored, raw) -> new RowChange.Delete(values(rowKey), hashOf(stored, raw, rowKey)));
     }
 
+    /** Adds the deletion and the insertion by which a statement changes a unique column. */
+    RowEntry changeUniqueKey(String table, Object rowKey, int column, Object value) throws Exception {
+        return add(
+                table,
+                (stored, raw) -> new RowChange.Delete(values(rowKey), hashOf(stored, raw, rowKey)),
+                (stored, raw) -> {
+                    List<@Nullable Object> row = new ArrayList<>(stored.read(raw, values(rowKey)));
+                    row.set(column, values(value).get(0));
+                    BitSet kept = new BitSet();
+                    kept.set(0, row.size());
+                    kept.clear(column);
+                    return new RowChange.Insert(row, kept);
+                });
+    }
+
     RowEntry lock(String table, Object rowKey) throws Exception {
         return add(table, (stored, raw) -> new RowChange.Lock(values(rowKey), hashOf(stored, raw, rowKey)));
     }
@@ -119,16 +134,20 @@ final class RowEntry {
         return this;
     }
 
-    private RowEntry add(String name, Change change) throws SQLException, IOException {
+    private RowEntry add(String name, Change... changes) throws SQLException, IOException {
         try (SQLiteConnection reader = SqliteConnections.openReader(file, Log.ROOMY)) {
             StoredTable table = StoredTable.describe(name, SchemaCatalog.read(reader), SchemaReader.of(reader))
                     .orElseThrow();
-            RowChange record = change.of(table, new RawStatements(new StatementCache(reader)));
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             DataOutputStream out = new DataOutputStream(bytes);
             new RowChange.Table(name, table.checksum(), table.columns().size()).writeTo(out);
-            record.writeTo(out);
-            return bytes(record instanceof RowChange.Lock ? List.of() : List.of(name), bytes.toByteArray());
+            boolean writes = false;
+            for (Change change : changes) {
+                RowChange record = change.of(table, new RawStatements(new StatementCache(reader)));
+                record.writeTo(out);
+                writes |= !(record instanceof RowChange.Lock);
+            }
+            return bytes(writes ? List.of(name) : List.of(), bytes.toByteArray());
         }
     }
 

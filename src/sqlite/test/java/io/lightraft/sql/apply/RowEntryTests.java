@@ -124,7 +124,8 @@ class RowEntryTests {
                 "CREATE TRIGGER audit AFTER INSERT ON item BEGIN SELECT 1; END",
                 "DROP TABLE item"
             })
-    void isAConflictIfItsTableWasRedefined(String ddl) throws Exception {
+    void underRules9ItIsAConflictIfItsTableWasRedefined(String ddl) throws Exception {
+        nodes.edit("UPDATE _lightraft_state SET format_version = 9");
         commit(rows().update("item", 1, 2, 4));
         RowEntry entry = rows().insert("item", 3, "c", 1);
         assertThat(nodes.runAsTransaction(ddl)).noneMatch(Failed.class::isInstance);

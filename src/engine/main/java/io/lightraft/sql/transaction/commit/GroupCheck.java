@@ -42,7 +42,7 @@ public final class GroupCheck {
     /**
      * A member whose answers all came out the same, or whose entry the nodes check themselves.
      *
-     * @param base the {@code last_sql_index} before the group, or {@link Command.Transaction#ANY_BASE}
+     * @param base the {@code last_sql_index} before the group, or one that {@link Command.Transaction#fitsAnyState}
      */
     record Passed(GroupCommit.Member member, TransactionRecord record, LogEntry entry, long base) {
 
@@ -111,7 +111,7 @@ public final class GroupCheck {
             GroupCommit.Member member = candidates.removeFirst();
             try {
                 TransactionRecord record = member.transaction().record();
-                pass(new Passed(member, record, record.entry(), Command.Transaction.ANY_BASE));
+                pass(new Passed(member, record, record.entry(), record.baseWithoutReplay()));
             } catch (TransactionEndedException e) {
                 member.outcome().completeExceptionally(e);
             }

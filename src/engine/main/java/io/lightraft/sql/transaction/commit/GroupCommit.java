@@ -296,7 +296,7 @@ public final class GroupCommit {
     }
 
     private synchronized void noteAppending(WriteLock<List<StatementResult>> lock, List<GroupCheck.Passed> group) {
-        if (group.get(0).base() == Command.Transaction.ANY_BASE) {
+        if (Command.Transaction.fitsAnyState(group.get(0).base())) {
             inFlight.add(new InFlight(lock, group.size(), time.nanoTime()));
         } else {
             inFlight.clear();
@@ -319,7 +319,7 @@ public final class GroupCommit {
     private void append(WriteLock<List<StatementResult>> lock, List<GroupCheck.Passed> group) {
         List<LongFunction<byte[]>> commands = new ArrayList<>();
         for (GroupCheck.Passed passed : group) {
-            boolean keepsBase = commands.isEmpty() || passed.base() == Command.Transaction.ANY_BASE;
+            boolean keepsBase = commands.isEmpty() || Command.Transaction.fitsAnyState(passed.base());
             commands.add(previous -> passed.command(keepsBase ? passed.base() : previous));
         }
         stats.committedGroup(group.size());

@@ -150,7 +150,11 @@ public final class TransactionCommit {
             outcome.complete(record.resultsOfBrokenKey(key));
             return;
         }
-        InputStream command = entry.get().encode(key, leader.machine().lastSqlIndex());
+        // With the index as its base, the leader would vouch for a state on which it may not have been replayed.
+        long base = record.fitsAnyBase()
+                ? record.baseWithoutReplay()
+                : leader.machine().lastSqlIndex();
+        InputStream command = entry.get().encode(key, base);
         Executor appender = record.entryBytes() >= Command.PART_BYTES ? leader.appenders() : Runnable::run;
         transaction.handOver();
         appender.execute(() -> append(command, new LockedLog(lock), work));

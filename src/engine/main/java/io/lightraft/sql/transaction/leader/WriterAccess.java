@@ -67,10 +67,18 @@ record WriterAccess(LeaderTransaction transaction, LeaderServices leader, Freshn
         takeLock(reason, Replayer::replayAll, deadline);
     }
 
-    /** Takes the write lock for a COMMIT that needs no replay. Its connection then lacks the transaction's writes. */
+    /**
+     * Takes the write lock for a COMMIT that needs no replay, unless the schema changes meanwhile. Without one, its connection
+     * lacks the transaction's writes.
+     */
     void takeLockToAppend(LockReason reason, RequestDeadline deadline)
             throws SQLException, TransactionLost, TransactionEndedException {
-        takeLock(reason, replayer -> {}, deadline);
+        LeaderTransaction.Replay ifNeeded = replayer -> {
+            if (!transaction.record().fitsAnyBase()) {
+                replayer.replayAll();
+            }
+        };
+        takeLock(reason, ifNeeded, deadline);
     }
 
     private void takeLock(LockReason reason, LeaderTransaction.Replay replay, RequestDeadline deadline)

@@ -85,6 +85,10 @@ public final class TableChanges {
         tables.forEach(table -> changedAt.merge(table, index, Math::max));
     }
 
+    SqliteStateMachine machine() {
+        return machine;
+    }
+
     long appliedIndex() {
         return machine.appliedIndex();
     }

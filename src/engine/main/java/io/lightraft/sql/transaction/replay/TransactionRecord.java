@@ -91,6 +91,8 @@ public final class TransactionRecord implements AutoCloseable {
     /** See {@link RowLocks#passes}. */
     private final long passesAtStart;
 
+    private final LocklessWrites.Start start;
+
     private final ReplayBudget budget = new ReplayBudget();
 
     /** The writes to replay. Neither they nor the reads are added once the state rules out a replay. */
@@ -138,6 +140,7 @@ public final class TransactionRecord implements AutoCloseable {
         this.services = services;
         log = new RecordedLog(services.newSpool());
         passesAtStart = services.locks().passes();
+        start = services.lockless().start();
         if (session.rowid() != null) {
             startWith(session.rowid(), session.changes());
         }
@@ -751,7 +754,16 @@ public final class TransactionRecord implements AutoCloseable {
 
     /** Whether its entry names all that it depends on, so that the nodes can check it without a replay on the leader. */
     public boolean fitsAnyBase() {
-        return state == RecordState.WRITE_SET && reads.isEmpty() && rowids.lostIn() == null && !needsOldForm();
+        return state == RecordState.WRITE_SET
+                && reads.isEmpty()
+                && rowids.lostIn() == null
+                && !needsOldForm()
+                && !start.needsCheckOnLeader();
+    }
+
+    /** Returns the base of its entry if it {@link #fitsAnyBase}. The caller must have the write lock. */
+    public long baseWithoutReplay() {
+        return start.base();
     }
 
     /** Returns its entry as it is recorded. */
