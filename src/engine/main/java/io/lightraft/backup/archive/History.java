@@ -93,7 +93,11 @@ public final class History implements AutoCloseable {
             }
             digest = read.after();
             next = read.piece().last() + 1;
-            return new Piece(read.piece().origin(), before.toString(), entries.subList(earlier.size(), entries.size()));
+            return new Piece(
+                    read.piece().origin(),
+                    before.toString(),
+                    entries.subList(earlier.size(), entries.size()),
+                    read.piece().outcomes());
         } catch (ExecutionException e) {
             Throwable cause = e.getCause();
             failure = String.valueOf((cause == null ? e : cause).getMessage());

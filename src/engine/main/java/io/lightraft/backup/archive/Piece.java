@@ -9,16 +9,20 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Map;
 
 /**
  * A piece of the log in a backup: consecutive entries.
  *
  * @param before the {@link HistoryDigest} of the log before the first entry
  * @param entries the entries; never empty
+ * @param outcomes by index, the {@link #outcomeOf outcome} after an entry on the node that saved it. That node knows them only
+ *     for recent entries, and earlier releases saved none
  */
-public record Piece(BackupOrigin origin, String before, List<Entry> entries) {
+public record Piece(BackupOrigin origin, String before, List<Entry> entries, Map<Long, Integer> outcomes) {
 
     private static final String KIND = "log 1";
 
@@ -29,6 +33,12 @@ public record Piece(BackupOrigin origin, String before, List<Entry> entries) {
 
     public Piece {
         entries = List.copyOf(entries);
+        outcomes = Map.copyOf(outcomes);
+    }
+
+    /** Shortens a running hash, which covers the results of all entries so far. */
+    public static int outcomeOf(long runningHash) {
+        return Long.hashCode(runningHash);
     }
 
     public long first() {
@@ -85,6 +95,13 @@ public record Piece(BackupOrigin origin, String before, List<Entry> entries) {
                 out.write(entry.data());
             }
             out.writeLong(END);
+            for (Entry entry : entries) { // earlier releases skip what follows the end
+                Integer outcome = outcomes.get(entry.index());
+                out.writeBoolean(outcome != null);
+                if (outcome != null) {
+                    out.writeInt(outcome);
+                }
+            }
         }
     }
 
@@ -129,10 +146,16 @@ public record Piece(BackupOrigin origin, String before, List<Entry> entries) {
                 throw new IOException("it is incomplete: it has " + entries.size()
                         + " log entries, and its header gives the last index as " + head.last());
             }
+            Map<Long, Integer> outcomes = new HashMap<>();
+            for (Entry entry : entries) {
+                if (in.read() > 0) {
+                    outcomes.put(entry.index(), in.readInt());
+                }
+            }
             while (in.read() >= 0) {
                 // Read to the end, so that gzip verifies its checksum.
             }
-            return new Piece(head.origin(), head.before(), entries);
+            return new Piece(head.origin(), head.before(), entries, outcomes);
         }
     }
 }

@@ -25,10 +25,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.LongConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +46,16 @@ public final class Restore {
     private static final int MAX_BYTES_PER_TRANSACTION = 2 << 20;
 
     private record Start(Branch branch, CopyName copy) {}
+
+    /** A restored state whose outcomes nobody has judged yet. */
+    record Replayed(RestoredState state, OutcomeCheck.Verdict verdict) {}
+
+    /** What a restore does if the entries don't give what the cluster had. */
+    public enum OnDifference {
+        FAIL,
+        /** For when nothing better is left. A remark names the difference. */
+        ACCEPT
+    }
 
     private final Place place;
     private final BackupOrigin here;
@@ -62,13 +74,32 @@ public final class Restore {
         this.progress = progress;
     }
 
+    /** Like {@link #run(String, Target, Path, OnDifference)}, and fails on a difference. */
+    public RestoredState run(@Nullable String branchId, Target target, Path file) throws IOException {
+        return run(branchId, target, file, OnDifference.FAIL);
+    }
+
     /**
      * Restores the database as of the target, including Lightraft's own tables.
      *
      * @param branchId the branch to use, or null for this cluster's branch with the latest writes before the target
      * @param file the file to create; after a failure the caller must delete what is left of it
      */
-    public RestoredState run(@Nullable String branchId, Target target, Path file) throws IOException {
+    public RestoredState run(@Nullable String branchId, Target target, Path file, OnDifference onDifference)
+            throws IOException {
+        Replayed replayed = replay(branchId, target, file);
+        Optional<String> difference = replayed.verdict.difference();
+        if (difference.isPresent() && onDifference == OnDifference.FAIL) {
+            throw new IOException("the restore doesn't give what the cluster had. " + difference.get() + " "
+                    + remarks.stream().map(remark -> remark + " ").collect(Collectors.joining())
+                    + "Restore an earlier state with --index, or take this one with --accept-differences");
+        }
+        difference.ifPresent(remarks::add);
+        replayed.verdict.unchecked().ifPresent(remarks::add);
+        return replayed.state.withRemarks(remarks);
+    }
+
+    private Replayed replay(@Nullable String branchId, Target target, Path file) throws IOException {
         BranchChoice choice = BranchChoice.of(place, Archive.read(place), branchId, here.cluster(), target);
         remarks.addAll(choice.remarks());
         List<CopyName> copies = startingPoints(choice.branch(), target);
@@ -121,12 +152,12 @@ public final class Restore {
      *
      * @param file the unpacked copy
      */
-    RestoredState applyLog(Branch branch, CopyName from, Copy copy, Path file) throws IOException {
+    Replayed applyLog(Branch branch, CopyName from, Copy copy, Path file) throws IOException {
         return apply(new Start(branch, from), copy, Target.NEWEST, file);
     }
 
     /** Restores from the given copy, without falling back to an earlier one. */
-    RestoredState run(CopyName from, Branch branch, Target target, Path file) throws IOException {
+    Replayed run(CopyName from, Branch branch, Target target, Path file) throws IOException {
         return apply(new Start(branch, from), fetch(from, file), target, file);
     }
 
@@ -142,8 +173,9 @@ public final class Restore {
         String what = "the cluster was restored from " + link.parent() + ", and restoring that earlier backup ";
         try {
             Restore parent = new Restore(place, here, progress);
-            remarks.addAll(parent.run(link.parent(), Target.index(link.index() - 1), file)
-                    .remarks());
+            remarks.addAll(parent.replay(link.parent(), Target.index(link.index() - 1), file)
+                    .state
+                    .remarks()); // the link's content hash is the check
         } catch (IOException e) {
             PlaceException.throwIfTemporary(e);
             throw new IOException(what + "failed: " + e.getMessage(), e);
@@ -160,13 +192,14 @@ public final class Restore {
         return link.asCopy();
     }
 
-    private RestoredState apply(Start start, Copy copy, Target target, Path file) throws IOException {
+    private Replayed apply(Start start, Copy copy, Target target, Path file) throws IOException {
         Branch branch = start.branch();
         try (DetachedState state = DetachedState.open(file);
                 History history = new History(place, branch, copy)) {
             long last = Math.min(target.index(), branch.lastContiguousIndex(copy.index() + 1));
             long reached = copy.index();
             long clockMillis = start.copy().clockMillis();
+            OutcomeCheck outcomes = new OutcomeCheck(state, reached);
             boolean isBeyond = false;
             while (!isBeyond && reached < target.index()) {
                 Piece piece = history.next();
@@ -176,10 +209,11 @@ public final class Restore {
                 noteRelease(piece);
                 List<Entry> wanted = wanted(branch, piece, target);
                 isBeyond = wanted.size() < piece.entries().size();
-                apply(
-                        wanted,
-                        state,
-                        index -> progress.at(RestoreProgress.LOG, index - copy.index(), last - copy.index()));
+                apply(wanted, state, batch -> {
+                    batch.forEach(entry -> outcomes.applied(entry.index(), piece));
+                    long index = batch.get(batch.size() - 1).index();
+                    progress.at(RestoreProgress.LOG, index - copy.index(), last - copy.index());
+                });
                 reached += wanted.size();
                 clockMillis = wanted.stream().mapToLong(Piece::clockMillis).reduce(clockMillis, Math::max);
             }
@@ -196,11 +230,14 @@ public final class Restore {
                         + ", but its files after index " + reached + " are missing or damaged. --index " + reached
                         + " restores the state up to there");
             }
-            return new RestoredState(branch, copy, reached, state.applied().term(), clockMillis, remarks);
+            return new Replayed(
+                    new RestoredState(branch, copy, reached, state.applied().term(), clockMillis, remarks),
+                    outcomes.verdict());
         }
     }
 
-    private static void apply(List<Entry> entries, DetachedState state, LongConsumer applied) throws IOException {
+    private static void apply(List<Entry> entries, DetachedState state, Consumer<List<CommittedEntry>> applied)
+            throws IOException {
         for (int next = 0; next < entries.size(); ) {
             List<CommittedEntry> batch = new ArrayList<>();
             long bytes = 0;
@@ -212,7 +249,7 @@ public final class Restore {
                 bytes += entry.data().length;
             }
             state.apply(batch);
-            applied.accept(entries.get(next - 1).index());
+            applied.accept(batch);
         }
     }
 

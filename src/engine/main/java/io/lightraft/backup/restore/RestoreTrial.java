@@ -14,11 +14,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a trial restore to prove that a backup is good. The newest copy must match its recorded hash. The previous copy
- * plus the log must give the same content. The log after the newest copy must apply to its end. Not thread-safe.
+ * plus the log must give the same content. The log after the newest copy must apply to its end. All entries must have the
+ * results that they had in the cluster. Not thread-safe.
  *
  * @param file a scratch file; it must not exist, and is deleted afterwards
  */
@@ -29,9 +31,10 @@ public record RestoreTrial(Place place, BackupOrigin here, RestoreProgress progr
      *
      * @param copy the copy that was proven
      * @param from the earlier copy from which its content was rebuilt, or null if there is none
+     * @param warning says which entries after the copy could not be checked
      */
     public record Result(
-            Branch branch, CopyName copy, @Nullable CopyName from) {}
+            Branch branch, CopyName copy, @Nullable CopyName from, Optional<String> warning) {}
 
     /** The log contradicts a copy, and nothing but damage explains that. */
     public static final class RefutedException extends IOException {
@@ -73,18 +76,29 @@ public record RestoreTrial(Place place, BackupOrigin here, RestoreProgress progr
             if (rebuilt != null) {
                 rebuilt.requireEqual(copy, stored);
             }
-            restore.applyLog(branch, copy, head, file);
-            return new Result(branch, copy, from);
+            OutcomeCheck.Verdict later =
+                    restore.applyLog(branch, copy, head, file).verdict();
+            requireNone(later.difference(), copy);
+            return new Result(branch, copy, from, later.unchecked());
         } finally {
             DatabaseCopies.delete(file);
         }
     }
 
+    private static void requireNone(Optional<String> difference, CopyName start) throws IOException {
+        if (difference.isPresent()) {
+            throw new IOException("a restore from the database copy at index " + start.index()
+                    + " doesn't give what the cluster had. " + difference.get());
+        }
+    }
+
+    /** A differing row is left to the comparison of the content, which also tells whose the damage was. */
     private Rebuilt rebuild(Branch branch, CopyName from, long index) throws IOException {
-        RestoredState restored = new Restore(place, here, progress).run(from, branch, Target.index(index), file);
+        Restore.Replayed restored = new Restore(place, here, progress).run(from, branch, Target.index(index), file);
+        requireNone(restored.verdict().otherResult(), from);
         ContentDigest content = DetachedState.contentDigest(file);
         DatabaseCopies.delete(file);
-        return new Rebuilt(from, content, restored.remarks());
+        return new Rebuilt(from, content, restored.state().remarks());
     }
 
     /**

@@ -18,4 +18,8 @@ public record RestoredState(Branch branch, Copy copy, long index, long term, lon
     public RestoredState {
         remarks = List.copyOf(remarks);
     }
+
+    RestoredState withRemarks(List<String> all) {
+        return new RestoredState(branch, copy, index, term, clockMillis, all);
+    }
 }

@@ -5,6 +5,7 @@ import io.lightraft.raft.api.Entry;
 import io.lightraft.raft.log.LogStorage.CompactedException;
 import java.io.IOException;
 import java.util.List;
+import java.util.OptionalLong;
 
 /** The applied part of this node's log, as the backup reads it. Thread-safe. */
 public interface AppliedLog {
@@ -19,6 +20,9 @@ public interface AppliedLog {
      * Long#MAX_VALUE} if there is none. A replay of the log can't get past such an entry.
      */
     long alteredFrom(long index);
+
+    /** Returns the hash of the results of all entries up to this one. Empty if it was applied too long ago. */
+    OptionalLong runningHashAfter(long index);
 
     /**
      * Reads entries from {@code low} on. Returns at least one, if there is one.

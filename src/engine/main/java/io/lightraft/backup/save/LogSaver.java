@@ -17,7 +17,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -166,7 +168,11 @@ final class LogSaver {
     }
 
     private Progress save(List<Entry> entries, Progress before) throws IOException {
-        Piece piece = new Piece(origin.get(), digest.toString(), entries);
+        Map<Long, Integer> outcomes = new HashMap<>();
+        for (Entry entry : entries) {
+            log.runningHashAfter(entry.index()).ifPresent(hash -> outcomes.put(entry.index(), Piece.outcomeOf(hash)));
+        }
+        Piece piece = new Piece(origin.get(), digest.toString(), entries, outcomes);
         HistoryDigest after = piece.after();
         boolean isLoad = loads.isIn(entries);
         PieceName name = piece.name(before.branch().folder().toString(), after, isLoad);

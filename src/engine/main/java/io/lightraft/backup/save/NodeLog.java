@@ -6,6 +6,7 @@ import io.lightraft.raft.api.Entry;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import java.io.IOException;
 import java.util.List;
+import java.util.OptionalLong;
 
 /** The log of a running node, as the backup reads it. */
 record NodeLog(Replica<?> replica, DurableLog log, SqliteStateMachine state) implements AppliedLog {
@@ -23,6 +24,11 @@ record NodeLog(Replica<?> replica, DurableLog log, SqliteStateMachine state) imp
     @Override
     public long alteredFrom(long index) {
         return Math.min(replica.maintenance().failedFrom(index), state.alteredFrom(index));
+    }
+
+    @Override
+    public OptionalLong runningHashAfter(long index) {
+        return state.runningHashAfter(index);
     }
 
     @Override

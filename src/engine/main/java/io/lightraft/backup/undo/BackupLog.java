@@ -121,7 +121,7 @@ public final class BackupLog {
         current = null; // the restore needs the memory
         DatabaseCopies.delete(file);
         remarks.addAll(new Restore(place, BackupOrigin.here("", ""), progress)
-                .run(branch.id(), target, file)
+                .run(branch.id(), target, file, Restore.OnDifference.ACCEPT)
                 .remarks());
     }
 }

@@ -343,6 +343,75 @@ class RestoreTests {
                 .contains("SQLite 3.40.0", "Lightraft 1");
     }
 
+    /** Gives the cluster a row that a restore lacks, and returns the index of a write that finds it. */
+    private long writeWhatReplaysDifferently() throws Exception {
+        cluster.save();
+        cluster.changeFile("INSERT INTO t VALUES(7, 'only in the cluster')");
+        cluster.write("INSERT INTO t VALUES(1, 'the same everywhere')");
+        long differing = cluster.write("UPDATE t SET b = 'paid' WHERE a = 7");
+        cluster.write("INSERT INTO t VALUES(2, 'later')");
+        cluster.save();
+        return differing;
+    }
+
+    @Test
+    void anEntryWithAnotherResultThanInTheClusterFailsTheRestoreAndIsNamed() throws Exception {
+        long differing = writeWhatReplaysDifferently();
+
+        assertThatThrownBy(() -> restore(Target.NEWEST))
+                .hasMessageContainingAll("Entry " + differing + " has another result", "--accept-differences");
+        assertThat(restore(Target.index(differing - 1)).remarks()).isEmpty();
+    }
+
+    @Test
+    void aDifferenceThatIsAcceptedIsNamed() throws Exception {
+        long differing = writeWhatReplaysDifferently();
+
+        RestoredState restored = new Restore(cluster.place, BackupOrigin.here("", ""), RestoreProgress.NONE)
+                .run(null, Target.NEWEST, file, Restore.OnDifference.ACCEPT);
+
+        assertThat(restored.index()).isEqualTo(differing + 1);
+        assertThat(restored.remarks()).singleElement().asString().contains("Entry " + differing);
+    }
+
+    @Test
+    void aTrialFindsAnEntryWithAnotherResultBeforeOrAfterTheNewestCopy() throws Exception {
+        long differing = writeWhatReplaysDifferently();
+        RestoreTrial trial = new RestoreTrial(cluster.place, BackupOrigin.here("", ""), RestoreProgress.NONE, file);
+
+        assertThatThrownBy(
+                        () -> trial.run(Archive.read(cluster.place).branches().get(0)))
+                .hasMessageContaining("Entry " + differing);
+        cluster.copy(cluster.save());
+        assertThatThrownBy(
+                        () -> trial.run(Archive.read(cluster.place).branches().get(0)))
+                .hasMessageContaining("Entry " + differing)
+                .as("the new copy is not to blame")
+                .isNotInstanceOf(RestoreTrial.RefutedException.class);
+    }
+
+    @Test
+    void aBackupWithoutOutcomesIsRestoredWithAWarning() throws Exception {
+        cluster.savesOutcomes = false;
+        long differing = writeWhatReplaysDifferently();
+
+        assertThat(restore(Target.NEWEST).remarks())
+                .singleElement()
+                .asString()
+                .contains("Warning", "to " + (differing + 1), "could not be checked");
+    }
+
+    @Test
+    void aLaterOutcomeCoversTheEntriesThatHaveNone() throws Exception {
+        cluster.savesOutcomes = false;
+        writeWhatReplaysDifferently();
+        cluster.savesOutcomes = true;
+        long last = cluster.write("INSERT INTO t VALUES(3, 'after a restart')");
+        cluster.save();
+
+        assertThatThrownBy(() -> restore(Target.NEWEST)).hasMessageContainingAll("One of the entries", "to " + last);
+    }
+
     @Test
     void aTrialFindsACopyThatDiffersFromWhatTheLogGives() throws IOException {
         Branch branch = cluster.save();

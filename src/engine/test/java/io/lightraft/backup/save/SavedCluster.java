@@ -35,6 +35,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -69,6 +70,9 @@ public final class SavedCluster implements AutoCloseable, AppliedLog {
 
     /** The indexes of entries whose effect differs from what the log says. */
     final NavigableSet<Long> altered = new TreeSet<>();
+
+    /** False makes the backup like one of an earlier release. */
+    public boolean savesOutcomes = true;
 
     public String sqlite = DetachedState.sqliteRelease();
 
@@ -189,7 +193,7 @@ public final class SavedCluster implements AutoCloseable, AppliedLog {
     }
 
     /** Changes the database in a way that replaying the log does not. */
-    void changeFile(String sql) throws SQLException {
+    public void changeFile(String sql) throws SQLException {
         try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + state.file())) {
             SqliteConnections.execute(connection, sql);
         }
@@ -268,6 +272,11 @@ public final class SavedCluster implements AutoCloseable, AppliedLog {
     public long alteredFrom(long index) {
         Long next = altered.ceiling(index);
         return next == null ? Long.MAX_VALUE : next;
+    }
+
+    @Override
+    public OptionalLong runningHashAfter(long index) {
+        return savesOutcomes ? state.runningHashAfter(index) : OptionalLong.empty();
     }
 
     @Override

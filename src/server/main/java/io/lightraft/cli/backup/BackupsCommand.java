@@ -6,7 +6,6 @@ import io.lightraft.backup.archive.Archive;
 import io.lightraft.backup.archive.BackupOrigin;
 import io.lightraft.backup.archive.Branch;
 import io.lightraft.backup.archive.BranchInfo;
-import io.lightraft.backup.archive.CopyName;
 import io.lightraft.backup.restore.BranchChoice;
 import io.lightraft.backup.restore.Inspection;
 import io.lightraft.backup.restore.RestoreTrial;
@@ -182,12 +181,11 @@ public final class BackupsCommand extends ArchiveCommand {
     private boolean check(Place place, Branch branch, Path scratch) throws IOException {
         Inspection inspection = Inspection.of(place, branch, progress());
         List<String> faults = new ArrayList<>(inspection.faults());
-        CopyName proven = null;
+        RestoreTrial.Result proven = null;
         if (faults.isEmpty()) {
             try {
                 proven = new RestoreTrial(place, BackupOrigin.here("", ""), progress(), scratch)
-                        .run(inspection.usable())
-                        .copy();
+                        .run(inspection.usable());
             } catch (IOException e) {
                 PlaceException.throwIfTemporary(e);
                 faults.add(String.valueOf(e.getMessage()));
@@ -196,7 +194,8 @@ public final class BackupsCommand extends ArchiveCommand {
         endLine();
         if (proven != null && branch.gaps().isEmpty()) {
             out.println("good: " + branch.id() + ", all files are readable, and a restore matches the cluster at index "
-                    + proven.index());
+                    + proven.copy().index());
+            proven.warning().ifPresent(warning -> out.println("  " + warning));
             return true;
         }
         out.println("NOT GOOD: " + branch.id());

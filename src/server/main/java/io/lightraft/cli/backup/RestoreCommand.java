@@ -65,6 +65,11 @@ public final class RestoreCommand extends ArchiveCommand {
             description = "Restore an application's data into its lightraft.directory, as node 0 or as --node N.")
     private @Nullable String embedded;
 
+    @Option(
+            names = "--accept-differences",
+            description = "Finish even if an entry has another result than it had in the cluster.")
+    private boolean acceptsDifferences;
+
     @Override
     protected int run() throws IOException {
         if (embedded != null) {
@@ -104,7 +109,9 @@ public final class RestoreCommand extends ArchiveCommand {
     }
 
     private RestoredState restore(Target target, Place place, BackupOrigin here, Path file) throws IOException {
-        return new Restore(place, here, progress()).run(branch, target, file);
+        Restore.OnDifference onDifference =
+                acceptsDifferences ? Restore.OnDifference.ACCEPT : Restore.OnDifference.FAIL;
+        return new Restore(place, here, progress()).run(branch, target, file, onDifference);
     }
 
     private Target target() {

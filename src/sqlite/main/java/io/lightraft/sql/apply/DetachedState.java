@@ -16,6 +16,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import org.springframework.dao.DataAccessException;
 import org.sqlite.SQLiteConnection;
@@ -40,6 +42,7 @@ public final class DetachedState implements AutoCloseable {
         try {
             SqliteStateMachine machine = SqliteStateMachine.open(copy, ClusterLimits.DEFAULT);
             machine.suspendHashes();
+            machine.damage().differing().keepNoFile();
             return new DetachedState(machine);
         } catch (NodeFault e) {
             throw new IOException(e.getMessage(), e);
@@ -61,6 +64,16 @@ public final class DetachedState implements AutoCloseable {
         } catch (FailedEntryException | UnappliableEntryException | NodeFault e) {
             throw new IOException(e.getMessage(), e);
         }
+    }
+
+    /** See {@link SqliteStateMachine#runningHashAfter}. */
+    public OptionalLong runningHashAfter(long index) {
+        return machine.runningHashAfter(index);
+    }
+
+    /** Describes the first row that a write set has found different from the leader's, with the index of its entry. */
+    public Optional<String> firstDifferingRow() {
+        return machine.damage().differing().first();
     }
 
     /** Applies the next entry, and reports what each of its statements did. */
