@@ -115,7 +115,7 @@ final class LossyProxy implements Closeable {
             for (int count = in.read(bytes); count >= 0; count = in.read(bytes)) {
                 String request = new String(bytes, 0, count, ISO_8859_1);
                 listener.accept(request.getBytes(ISO_8859_1));
-String dead = forDeadNode;
+                String dead = forDeadNode;
                 if (dead != null && turn.getAndIncrement() % 2 == 0) {
                     client.getOutputStream().write(dead.getBytes(ISO_8859_1));
                     continue;
