@@ -31,13 +31,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.sqlite.SQLiteConnection;
 
 /**
- * Logs that efb3f3b6 wrote have the same effect as they had there. Backups and lagging nodes hold such entries, so a
+ * Logs that efb3f3b6 and 0c51c8cd wrote have the same effect as they had there. Backups and lagging nodes hold such entries, so a
  * difference is a bug in the applier: the recordings are never renewed.
  */
 class RecordedLogTests {
 
-    private static final List<RecordedLog> LOGS = Stream.of("generated", "scripted")
-            .flatMap(name -> RecordedLog.allIn(Golden.of("rules-8/" + name + "-logs.txt.gz")))
+    private static final List<RecordedLog> LOGS = Stream.of("rules-8/generated", "rules-8/scripted", "rules-9/scripted")
+            .flatMap(name -> RecordedLog.allIn(Golden.of(name + "-logs.txt.gz")))
             .toList();
 
     @TempDir
@@ -139,6 +139,10 @@ class RecordedLogTests {
                 Named.of("listed rows with a feed", listed.and(watched)),
                 Named.of("reached rows with a feed", reached.and(watched)),
                 Named.of("redo logs with a feed", redone.and(watched)),
+                Named.of("write sets", commits(statement -> statement.rows().isPresent())),
+                Named.of(
+                        "write sets with a feed",
+                        commits(statement -> statement.rows().isPresent()).and(watched)),
                 Named.of("groups", has(step -> step.group() < step.entry().index() && isCommitted(step))),
                 Named.of("commits that fail on a conflict", failsToCommit(SqlErrors.BUSY_SNAPSHOT)),
                 Named.of("commits that fail on a deferred foreign key", failsToCommit(SqlErrors.FOREIGN_KEY)));
