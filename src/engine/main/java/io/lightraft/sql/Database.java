@@ -44,6 +44,7 @@ public final class Database implements SqlEngine {
     private final ReaderPool readers;
     private final Reads reads;
     private final SchemaChecks checks;
+    private final PortableAlters alters;
     private final StatementRouter router;
     private final PlanRunner runner;
     private final SessionTransactions transactions;
@@ -82,6 +83,7 @@ public final class Database implements SqlEngine {
         TableDrops drops = new TableDrops(clusterSettings);
         checks = new SchemaChecks(readers);
         commands = new ClusterCommands(replicator, readers, cluster.rulesVersion(), work);
+        alters = new PortableAlters(this, readers, commands);
         reads = new Reads(replicator, readers, commands, new LeaderQueries(client, commands), work);
         transactions = new SessionTransactions(
                 client,
@@ -144,9 +146,9 @@ public final class Database implements SqlEngine {
         if (key != null) {
             runRequest(session, new ParsedRequest(List.of(given)), key.take(false, options), sink);
         } else if (statements.size() == 1) {
-            runStatement(session, statements.get(0).within(readers.limits()), options, sink);
+            runStatement(session, admitted(session, statements.get(0), options), options, sink);
         } else {
-            runPlan(session, StatementPlan.ofString(withinLimits(statements)), options, sink);
+            runPlan(session, StatementPlan.ofString(admitted(session, statements, options)), options, sink);
         }
     }
 
@@ -177,7 +179,8 @@ public final class Database implements SqlEngine {
     public void runQueued(Session session, Collection<QueuedStatement> queue, ReadOptions options, ResultSink sink)
             throws IOException {
         commands.checkTrusted();
-        StatementPlan plan = StatementPlan.ofQueue(LegacyQueues.adapt(queue), readers.limits());
+        StatementPlan plan =
+                StatementPlan.ofQueue(LegacyQueues.adapt(queue), statement -> admitted(session, statement, options));
         RequestKey key = session.keyFor(plan.statements().get(0));
         if (key == null) {
             runPlan(session, plan, options, sink);
@@ -197,7 +200,7 @@ public final class Database implements SqlEngine {
 
     @Override
     public void query(Session session, ParsedRequest request, ReadOptions options, ResultSink sink) throws IOException {
-        List<List<ParsedStatement>> strings = admit(request);
+        List<List<ParsedStatement>> strings = admit(session, request, options);
         if (!strings.isEmpty()) {
             runPlan(session, StatementPlan.ofQuery(strings), options, sink);
         }
@@ -222,12 +225,12 @@ public final class Database implements SqlEngine {
         if (session.isReadOnly()) {
             throw new ReplicaException.Rejected("this user may only read. Nothing was done.");
         }
-        List<List<ParsedStatement>> strings = admit(request);
+        ReadOptions reading = new ReadOptions(ReadLevel.LINEARIZABLE, null, options.timeout(), options.endsWork());
+        List<List<ParsedStatement>> strings = admit(session, request, reading);
         if (strings.isEmpty()) {
             return Outcome.DONE;
         }
         IdempotencyKey key = key(options, request.given());
-        ReadOptions reading = new ReadOptions(ReadLevel.LINEARIZABLE, null, options.timeout(), options.endsWork());
         List<ParsedStatement> statements =
                 strings.stream().flatMap(List::stream).toList();
         try {
@@ -262,21 +265,26 @@ public final class Database implements SqlEngine {
         return descriptions.of(session, checked, options);
     }
 
-    private List<List<ParsedStatement>> admit(ParsedRequest request) {
+    private List<List<ParsedStatement>> admit(Session session, ParsedRequest request, ReadOptions options) {
         List<List<ParsedStatement>> strings = new ArrayList<>();
         for (List<ParsedStatement> string : request.strings()) {
-            strings.add(withinLimits(string));
+            strings.add(admitted(session, string, options));
         }
         commands.checkTrusted();
         return strings;
     }
 
-    private List<ParsedStatement> withinLimits(List<ParsedStatement> statements) {
+    private List<ParsedStatement> admitted(Session session, List<ParsedStatement> statements, ReadOptions options) {
         List<ParsedStatement> checked = new ArrayList<>(statements.size());
         for (ParsedStatement statement : statements) {
-            checked.add(statement.within(readers.limits()));
+            checked.add(admitted(session, statement, options));
         }
         return checked;
+    }
+
+    /** Returns a client's statement as it is to be run, or a refused copy. */
+    private ParsedStatement admitted(Session session, ParsedStatement statement, ReadOptions options) {
+        return alters.adapt(session, statement.within(readers.limits()), options);
     }
 
     /** Builds the idempotency key, if the client gave one. It covers all statements sent, even those refused here. */

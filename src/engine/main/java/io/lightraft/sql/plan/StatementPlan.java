@@ -5,7 +5,6 @@ import io.lightraft.sql.command.Command.Mode;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.SqlErrors;
-import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.plan.QueuedStatement.Dependency;
 import io.lightraft.sql.text.Savepoints;
 import io.lightraft.sql.text.SqlText.Kind;
@@ -15,6 +14,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,7 +57,7 @@ public final class StatementPlan {
     }
 
     /** Plans the head of a session's queue, up to the first statement that has to wait for an answer. */
-    public static StatementPlan ofQueue(Collection<QueuedStatement> queue, ClusterLimits limits) {
+    public static StatementPlan ofQueue(Collection<QueuedStatement> queue, UnaryOperator<ParsedStatement> admit) {
         StatementPlan plan = new StatementPlan(List.of());
         for (QueuedStatement queued : queue) {
             if (plan.size() > 0) {
@@ -69,7 +69,7 @@ public final class StatementPlan {
             }
             plan.lines.set(plan.size());
             plan.strings.set(plan.size());
-            plan.statements.add(queued.parsed().within(limits));
+            plan.statements.add(admit.apply(queued.parsed()));
             plan.queued.add(queued);
         }
         return plan;

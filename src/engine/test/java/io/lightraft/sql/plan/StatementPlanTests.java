@@ -8,7 +8,6 @@ import io.lightraft.sql.RecordedStatement;
 import io.lightraft.sql.command.Command.Mode;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.Statement;
-import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.plan.QueuedStatement.Dependency;
 import io.lightraft.sql.text.TransactionControl;
 import java.io.IOException;
@@ -16,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -145,7 +145,7 @@ class StatementPlanTests {
                     savepoint insert setting insert ; alone 1, transaction 1, alone 1, transaction 1
                     """)
     void whatComesToASession(String statements, String steps) throws IOException {
-        StatementPlan plan = StatementPlan.ofQueue(queue(statements), ClusterLimits.DEFAULT);
+        StatementPlan plan = StatementPlan.ofQueue(queue(statements), UnaryOperator.identity());
         assertThat(steps(plan, new Success())).isEqualTo(steps);
     }
 
@@ -153,7 +153,7 @@ class StatementPlanTests {
     void aPlanEndsBeforeAStatementThatWaitsForAnAnswer() throws IOException {
         List<QueuedStatement> queue = queue("BEGIN insert insert");
         queue.add(new RecordedStatement("COMMIT", Dependency.ANSWER));
-        assertThat(steps(StatementPlan.ofQueue(queue, ClusterLimits.DEFAULT), new Success()))
+        assertThat(steps(StatementPlan.ofQueue(queue, UnaryOperator.identity()), new Success()))
                 .isEqualTo("alone 1, transaction 2*");
     }
 
@@ -164,7 +164,7 @@ class StatementPlanTests {
                     BEGIN insert select COMMIT ; insert select
                     """)
     void whatTheKeyOfASessionStandsFor(String statements, String write) {
-        StatementPlan plan = StatementPlan.ofQueue(queue(statements), ClusterLimits.DEFAULT);
+        StatementPlan plan = StatementPlan.ofQueue(queue(statements), UnaryOperator.identity());
         assertThat(plan.oneWrite().given())
                 .isEqualTo(queue(write).stream().map(QueuedStatement::given).toList());
     }
@@ -172,7 +172,7 @@ class StatementPlanTests {
     @ParameterizedTest
     @ValueSource(strings = {"insert insert", "BEGIN COMMIT", "BEGIN insert ROLLBACK", "BEGIN insert COMMIT insert"})
     void whatIsNotOneWriteCannotHaveTheKeyOfASession(String statements) {
-        StatementPlan plan = StatementPlan.ofQueue(queue(statements), ClusterLimits.DEFAULT);
+        StatementPlan plan = StatementPlan.ofQueue(queue(statements), UnaryOperator.identity());
         assertThatThrownBy(plan::oneWrite).isInstanceOf(ReplicaException.Rejected.class);
     }
 

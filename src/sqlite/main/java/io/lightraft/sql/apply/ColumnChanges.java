@@ -25,7 +25,7 @@ import java.util.List;
 final class ColumnChanges {
 
     /** Creating and dropping it tells all connections that the schema has changed, also if that is rolled back. */
-    private static final String SIGNAL = "main._lightraft_changed";
+    static final String SIGNAL = "_lightraft_changed";
 
     /** A row that has this very value only makes the statement fail. */
     private static final String MISSING = "x'8d1f5c0be7a3469281d4f6a90c37be52'";
@@ -62,7 +62,7 @@ final class ColumnChanges {
         ((Connection) writer.connection())
                 .prepareStatement("CREATE TEMP" + definition.substring("CREATE".length()))
                 .close();
-        writer.execute("CREATE VIEW " + SIGNAL + " AS SELECT 1");
+        writer.execute("CREATE VIEW main." + SIGNAL + " AS SELECT 1");
         if (change.part() == AlterColumn.Part.TYPE && !storesAlike(table, position, change.value())) {
             return needsRebuild(change, "the new type stores values differently");
         } else if (change.part() == AlterColumn.Part.DEFAULT && mayLackColumn(stored, table, change, position)) {
@@ -70,7 +70,7 @@ final class ColumnChanges {
         }
         define(stored, definition);
         counts.restoreSaved();
-        return run.run(Statement.of("DROP VIEW " + SIGNAL));
+        return run.run(Statement.of("DROP VIEW main." + SIGNAL));
     }
 
     private static Failed needsRebuild(AlterColumn change, String reason) {

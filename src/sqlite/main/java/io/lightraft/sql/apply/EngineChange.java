@@ -8,6 +8,7 @@ import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.connection.Engines;
 import io.lightraft.sql.guard.Rowids;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
@@ -31,23 +32,24 @@ final class EngineChange {
 
     private static final Logger log = LoggerFactory.getLogger(EngineChange.class);
 
-    private static final String REGISTRY_NAME = "engines";
-
     private EngineChange() {}
 
-    /** Returns the recorded {@link #description}; empty if there is none. Thread-safe. */
+    /** Returns the description of the recorded {@link Engines}; empty if there is none. Thread-safe. */
     static String recorded(OpenDatabase database) {
-        return database.registry().getOrDefault(REGISTRY_NAME, "");
+        return Engines.in(database.registry()).description();
     }
 
     /** Whether these engines are on record with the rules in force, or those rules keep no record. Thread-safe. */
     static boolean isRecorded(OpenDatabase database, String engines) {
         int rules = database.rulesVersion();
-        return !new Rules(rules).recordsEngines() || description(rules, engines).equals(recorded(database));
+        return !new Rules(rules).recordsEngines()
+                || Engines.of(rules, toRecord(database, rules, engines)).equals(Engines.in(database.registry()));
     }
 
-    private static String description(int rules, String engines) {
-        return "rules " + rules + ", SQLite " + engines;
+    /** Returns the engines for the command that names these rules, given those of the members. Thread-safe. */
+    static String toRecord(OpenDatabase database, int version, String engines) {
+        Rules rules = new Rules(version);
+        return rules.recordsEngines() ? Engines.in(database.registry()).next(rules, engines) : "";
     }
 
     /**
@@ -57,14 +59,14 @@ final class EngineChange {
      * @param engines empty if the leader doesn't know them, or the rules keep no record
      */
     static void apply(OpenDatabase database, int rules, String engines, EntryHeader header) throws SQLException {
-        String description = description(rules, engines);
+        String description = Engines.of(rules, engines).description();
         boolean hasChanged = !engines.isEmpty() && !description.equals(recorded(database));
         boolean isUrgent = replacesFunctions(database, new Rules(rules));
         if (!isUrgent && !(hasChanged && canRebuildNow(database, new Rules(rules)))) {
             return;
         }
         if (hasChanged) {
-            InternalTables.register(database.writer(), REGISTRY_NAME, description);
+            InternalTables.register(database.writer(), Engines.REGISTRY_NAME, description);
         }
         Rowids.lowerInSystemTables(database.writer().connection()); // older rules allowed any rowid there
         database.executor().start(SessionValues.NONE, 0);

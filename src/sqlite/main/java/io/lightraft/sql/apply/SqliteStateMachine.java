@@ -144,7 +144,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
                 Rules.NEWEST.version(),
                 database::rulesVersion,
                 (version, engines) -> CommandCodec.encode(
-                        new Command.RaiseRules(version, new Rules(version).recordsEngines() ? engines : "")),
+                        new Command.RaiseRules(version, EngineChange.toRecord(database, version, engines))),
                 () -> LineageTable.isIncomplete(database.lineage()),
                 engines -> EngineChange.isRecorded(database, engines));
     }

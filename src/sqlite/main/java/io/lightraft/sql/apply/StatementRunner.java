@@ -10,8 +10,10 @@ import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.CachedStatement;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.Cursor;
+import io.lightraft.sql.connection.Engines;
 import io.lightraft.sql.connection.Parameters;
 import io.lightraft.sql.connection.Prepared;
+import io.lightraft.sql.connection.SqliteVersion;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.function.DeterministicFunctions;
 import io.lightraft.sql.function.NodeFunctions;
@@ -22,7 +24,10 @@ import io.lightraft.sql.guard.OlderRowidCheck;
 import io.lightraft.sql.schema.CurrentSchema;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.TableList;
+import io.lightraft.sql.table.InternalTables;
 import io.lightraft.sql.text.AlterColumn;
+import io.lightraft.sql.text.AlterConstraint;
+import io.lightraft.sql.text.AlterDialect;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlLexer;
 import java.sql.SQLException;
@@ -358,7 +363,9 @@ final class StatementRunner implements AutoCloseable {
         }
         StatementResult result;
         try {
-            result = runWithTextLimits(statement, text, head);
+            result = head.verb().equals("ALTER")
+                    ? alter(statement, text, head)
+                    : runWithTextLimits(statement, text, head);
         } finally {
             forgetSchema();
             if (byHand) {
@@ -370,6 +377,20 @@ final class StatementRunner implements AutoCloseable {
         }
         Optional<StatementResult.Failed> violation = schema.finish(statement.sql(), head);
         return violation.isPresent() ? violation.get() : result;
+    }
+
+    /** Runs an ALTER TABLE with the result that it has on the other nodes, which may have another SQLite. */
+    private StatementResult alter(Statement statement, CachedStatement text, SqlHead head) throws SQLException {
+        Optional<AlterConstraint> change = AlterConstraint.of(statement.sql());
+        AlterDialect dialect = change.isPresent()
+                ? Engines.in(InternalTables.registry(writer.jdbc())).dialect(rules)
+                : SqliteVersion.DIALECT;
+        if (dialect == SqliteVersion.DIALECT) {
+            return runWithTextLimits(statement, text, head);
+        }
+        return new ConstraintChanges(
+                        writer, counts, dialect, query -> runInstead(query, READ), last -> runInstead(last, head))
+                .run(change.orElseThrow());
     }
 
     /** It may read the whole table, which only a transaction may do without counting its steps. */

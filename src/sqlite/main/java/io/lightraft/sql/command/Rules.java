@@ -291,4 +291,9 @@ public record Rules(int version) {
     public boolean recordsDroppedWrites() {
         return areAtLeast(10);
     }
+
+    /** Whether ALTER TABLE adds and drops constraints as in SQLite 3.55, whichever releases the members run. */
+    public boolean fixesAlterDialect() {
+        return areAtLeast(10);
+    }
 }
