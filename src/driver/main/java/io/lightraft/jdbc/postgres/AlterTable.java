@@ -193,7 +193,8 @@ final class AlterTable {
         }
         tables.nameConstraints(name, edit.table);
         if (constraint.kind().equals("CHECK")) {
-            change().inPlace("ADD " + constraints.get(constraints.size() - 1).sql());
+            change().constraintInPlace(
+                            "ADD " + constraints.get(constraints.size() - 1).sql());
         } else {
             change().byCopy();
         }
@@ -366,7 +367,7 @@ final class AlterTable {
 
     private void setNotNull(Column column) throws SQLException {
         TableEdit.requireValue(column);
-        change().inPlace("ALTER COLUMN " + quote(column.name()) + " SET NOT NULL");
+        change().constraintInPlace("ALTER COLUMN " + quote(column.name()) + " SET NOT NULL");
     }
 
     private void dropNotNull(Column column) throws SQLException {
@@ -374,7 +375,7 @@ final class AlterTable {
             throw Schema.invalid("The column " + column.name() + " is in the primary key, which can't be NULL.");
         }
         column.remove("NOT");
-        change().inPlace("ALTER COLUMN " + quote(column.name()) + " DROP NOT NULL");
+        change().constraintInPlace("ALTER COLUMN " + quote(column.name()) + " DROP NOT NULL");
     }
 
     private void setDefault(Column column, String value) throws SQLException {

@@ -53,8 +53,13 @@ final class PendingChange {
     }
 
     /** Notes an edit of the definition, and the action of SQLite's that makes it. */
-    void inPlace(String action) {
+    private void inPlace(String action) {
         steps.add(new Step(action, false));
+    }
+
+    /** Notes a change of a constraint, which a cluster can't make in place while it has the rules of an old SQLite. */
+    void constraintInPlace(String action) {
+        steps.add(new Step(action, true));
     }
 
     /** Notes a column's new default or type, which a node can set unless rows depend on the old one. */
@@ -83,15 +88,21 @@ final class PendingChange {
     /** SQLite's ADD COLUMN refuses these, at least if the table has rows. */
     private static boolean needsCopy(Column column) {
         return column.has("PRIMARY")
+                || hasNameOfRowid(column)
                 || column.has("UNIQUE")
                 || (column.isGenerated() && CreateTable.mentions(column.sql(), "STORED"))
                 || column.defaultValue().matches("(?is)\\(.*|CURRENT_\\w+")
                 || (column.has("REFERENCES") && column.has("DEFAULT"));
     }
 
+    /** Since 3.55 SQLite neither adds nor drops such a column. */
+    private static boolean hasNameOfRowid(Column column) {
+        return column.name().matches("(?i)rowid|_rowid_|oid");
+    }
+
     void dropped(Constraint constraint) {
         if (constraint.kind().equals("CHECK") && !constraint.name().isEmpty() && storedWithNameOf(constraint) == 1) {
-            inPlace("DROP CONSTRAINT " + quote(constraint.name()));
+            constraintInPlace("DROP CONSTRAINT " + quote(constraint.name()));
         } else {
             byCopy();
         }
@@ -146,7 +157,7 @@ final class PendingChange {
             if (storedWithNameOf(limit) > 0 && old.stream().noneMatch(one -> SqlNames.same(one.name(), limit.name()))) {
                 byCopy(); // a renamed column has kept that name
             }
-            inPlace("ADD " + limit.sql());
+            constraintInPlace("ADD " + limit.sql());
         }
     }
 
@@ -173,7 +184,11 @@ final class PendingChange {
         release(column);
         dropLimits(column); // one may stand behind the columns
         inPlace("DROP COLUMN " + quote(column.name()));
-        copies |= ++droppedColumns > 1 || column.has("PRIMARY") || column.has("UNIQUE") || releasesSequences();
+        copies |= ++droppedColumns > 1
+                || column.has("PRIMARY")
+                || column.has("UNIQUE")
+                || hasNameOfRowid(column)
+                || releasesSequences();
     }
 
     /** Notes that a column no longer draws from its sequence. */
