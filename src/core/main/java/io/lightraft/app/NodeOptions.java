@@ -1,10 +1,10 @@
 package io.lightraft.app;
 
 import io.lightraft.common.HowTo;
+import io.lightraft.node.api.UpgradePolicy;
 import io.lightraft.server.RequestMemory;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
 
@@ -14,7 +14,6 @@ import org.springframework.context.ApplicationContext;
  * @param heapBytes the node's share of the heap
  * @param requests the memory for large requests, shared by all nodes of a process
  * @param ports the ports that the node opens
- * @param mayUpgrade see {@link io.lightraft.node.api.ReplicaConfig#mayUpgrade}
  * @param howTo the advice that the node's messages give
  * @param onFailure called once, on one of the node's threads, when the node can't continue; must not wait for the node
  *     to stop
@@ -24,7 +23,7 @@ public record NodeOptions(
         long heapBytes,
         RequestMemory requests,
         Set<Port> ports,
-        IntPredicate mayUpgrade,
+        UpgradePolicy upgrades,
         HowTo howTo,
         Consumer<Throwable> onFailure,
         @Nullable ApplicationContext parent) {

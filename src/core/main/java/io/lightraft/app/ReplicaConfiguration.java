@@ -57,7 +57,7 @@ class ReplicaConfiguration {
                 timings.electionTimeoutMs(),
                 timings.logEntries());
         return new Replica<>(
-                config.with(options.mayUpgrade(), timings.verifyIntervalMs(), options.howTo()),
+                config.with(options.upgrades(), timings.verifyIntervalMs(), options.howTo()),
                 incarnation,
                 new ReplicaParts<>(stateMachine, quarantine, log, transport, snapshots),
                 options.onFailure());

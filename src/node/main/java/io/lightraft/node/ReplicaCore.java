@@ -180,7 +180,7 @@ public final class ReplicaCore<R> {
                 effects,
                 new CommandAppender(raft, health, clocks::clusterMillis, random),
                 view::whyNoAnswer);
-        this.upgrade = new RulesUpgrade(rules, config.mayUpgrade(), raft, contacts, divergence, this::proposeOwn);
+        this.upgrade = new RulesUpgrade(rules, config.upgrades(), raft, contacts, divergence, this::proposeOwn);
         this.comparisons = new ComparisonSchedule(
                 config.verifyIntervalMillis(), divergence::lastContentIndex, () -> proposeOwn(hashes.contentCommand()));
         this.reads = new LinearizableReads(
@@ -458,6 +458,8 @@ public final class ReplicaCore<R> {
         if (isEvery(COMPARE_INTERVAL_MILLIS) && raft.role() == Role.LEADER) {
             divergence.openRound(raft.appliedIndex());
             upgrade.raiseIfAllKnow();
+        } else if (raft.role() == Role.LEADER) {
+            upgrade.askOnceCaughtUp();
         }
         if (isEvery(COMPARE_INTERVAL_MILLIS)) {
             divergence.announceDamage(raft.appliedIndex());

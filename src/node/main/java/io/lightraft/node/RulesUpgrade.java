@@ -1,12 +1,12 @@
 package io.lightraft.node;
 
+import io.lightraft.node.api.UpgradePolicy;
 import io.lightraft.node.api.state.RulesVersions;
 import io.lightraft.node.health.DivergenceDetector;
 import io.lightraft.node.health.PeerContacts;
 import io.lightraft.raft.Raft;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,28 +21,30 @@ final class RulesUpgrade {
     private static final Logger log = LoggerFactory.getLogger(RulesUpgrade.class);
 
     private final RulesVersions rules;
-    private final IntPredicate allowed;
+    private final UpgradePolicy policy;
     private final Raft raft;
     private final PeerContacts contacts;
     private final DivergenceDetector divergence;
     private final Function<byte[], CompletableFuture<?>> propose;
     private boolean underWay;
 
+    /** What the policy was last told. */
+    private UpgradePolicy.Support told = new UpgradePolicy.Support(0, 0, false, 0, 0, false);
+
     /**
      * Creates the upgrader of one replica.
      *
-     * @param allowed see {@link io.lightraft.node.api.ReplicaConfig#mayUpgrade}
      * @param propose proposes a command, and always completes the future in the end, if only with a failure
      */
     RulesUpgrade(
             RulesVersions rules,
-            IntPredicate allowed,
+            UpgradePolicy policy,
             Raft raft,
             PeerContacts contacts,
             DivergenceDetector divergence,
             Function<byte[], CompletableFuture<?>> propose) {
         this.rules = rules;
-        this.allowed = allowed;
+        this.policy = policy;
         this.raft = raft;
         this.contacts = contacts;
         this.divergence = divergence;
@@ -54,10 +56,12 @@ final class RulesUpgrade {
         int known = newestVersions().min().orElse(0);
         int inForce = rules.inForce().getAsInt();
         boolean isNew = rules.isNew().getAsBoolean();
+        told = support(inForce, /* isComplete= */ known > 0);
+        boolean isAllowed = policy.allows(told);
         if (underWay) {
             return;
         }
-        boolean raises = isNew || known > inForce && allowed.test(known);
+        boolean raises = isNew || (known > inForce && isAllowed);
         // A new cluster doesn't wait for reports: its first command must come at once.
         String engines = divergence.engines(isNew ? id -> false : contacts::isConnected);
         if (!raises && (engines == null || rules.isPreparedFor().test(engines))) {
@@ -70,6 +74,32 @@ final class RulesUpgrade {
         underWay = true;
         propose.apply(rules.raise().command(version, engines == null ? "" : engines))
                 .whenComplete((result, failure) -> underWay = false);
+    }
+
+    /** Lets the policy hear of a term as early as possible, since it may be short. Call it at each tick on the leader. */
+    void askOnceCaughtUp() {
+        if (!told.isCaughtUp() && isCaughtUp()) {
+            raiseIfAllKnow();
+        }
+    }
+
+    private UpgradePolicy.Support support(int inForce, boolean isComplete) {
+        long previousTerm = told.term() == raft.term() ? told.previousTerm() : previousTerm();
+        return new UpgradePolicy.Support(
+                inForce, knownToAllThatReported(), isComplete, raft.term(), previousTerm, isCaughtUp());
+    }
+
+    /** It is read at the election, when the log has few entries of this term. */
+    private long previousTerm() {
+        long index = raft.lastIndex();
+        while (raft.termAt(index) == raft.term()) {
+            index--;
+        }
+        return raft.termAt(index);
+    }
+
+    private boolean isCaughtUp() {
+        return raft.termAt(raft.appliedIndex()) == raft.term();
     }
 
     /**

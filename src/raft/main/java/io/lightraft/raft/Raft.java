@@ -349,6 +349,11 @@ public final class Raft {
         return state.tracker.voters().committedIndex(valueOfVoter);
     }
 
+    /** Returns the term of the entry at an index, or a number that is no term if the log doesn't have it. */
+    public long termAt(long index) {
+        return state.log.termAt(index);
+    }
+
     /** Whether an entry of the current term is committed. */
     public boolean hasCommittedInTerm() {
         return state.log.matches(commitIndex(), term());

@@ -13,6 +13,7 @@ import io.lightraft.common.DaemonThreads;
 import io.lightraft.common.HowTo;
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Deadline;
+import io.lightraft.node.api.UpgradePolicy;
 import io.lightraft.server.RequestMemory;
 import io.lightraft.server.console.ConsolePages;
 import io.lightraft.server.http.HttpListener;
@@ -195,7 +196,7 @@ public final class Launcher {
                 Runtime.getRuntime().maxMemory(),
                 memory,
                 Set.of(Port.values()),
-                version -> true,
+                UpgradePolicy.AT_ONCE,
                 HowTo.SERVER,
                 cause -> end(node),
                 settings);

@@ -25,8 +25,10 @@ import io.lightraft.server.http.HttpListener;
 import io.lightraft.sql.Database;
 import io.lightraft.sql.SqlEngine;
 import io.lightraft.sql.apply.SqliteStateMachine;
+import io.lightraft.sql.connection.SqliteVersion;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -95,7 +97,8 @@ public final class EmbeddedNode implements AutoCloseable {
         admin = new EmbeddedAdmin(this, members);
         long memory = properties.memoryBytes();
         threads = new SqlThreads(id);
-        UpgradeDelay upgrades = new UpgradeDelay(properties.upgradeAfter(), this::registry, this::register, threads);
+        UpgradeDelay upgrades = new UpgradeDelay(
+                properties.upgradeAfter(), this::registry, this::register, threads::run, InstantSource.system());
         node = new Node(
                 cluster.config(),
                 cluster.own(),
@@ -186,6 +189,7 @@ public final class EmbeddedNode implements AutoCloseable {
         } catch (RuntimeException e) {
             throw StartChecks.inWords(e, cluster);
         }
+        SqliteVersion.warning().ifPresent(log::warn);
         threads.keepIdle(true);
         try {
             engine = node.bean(SqlEngine.class);

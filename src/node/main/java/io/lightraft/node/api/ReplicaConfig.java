@@ -3,7 +3,6 @@ package io.lightraft.node.api;
 import io.lightraft.common.HowTo;
 import io.lightraft.common.NodeId;
 import java.util.List;
-import java.util.function.IntPredicate;
 
 /**
  * The settings of one replica.
@@ -14,8 +13,6 @@ import java.util.function.IntPredicate;
  * @param heartbeatTicks ticks between a leader's heartbeats
  * @param electionTimeoutTicks the minimum number of ticks without a leader before a follower campaigns
  * @param logEntries how many applied entries stay in the log for lagging followers
- * @param mayUpgrade whether a {@linkplain io.lightraft.node.api.state.RulesVersions version of the rules} that all
- *     members know may come into force; must not block
  * @param verifyIntervalMillis the longest time between two comparisons of all content; 0 for no limit
  * @param howTo the advice that messages give
  */
@@ -26,7 +23,7 @@ public record ReplicaConfig(
         int heartbeatTicks,
         int electionTimeoutTicks,
         long logEntries,
-        IntPredicate mayUpgrade,
+        UpgradePolicy upgrades,
         long verifyIntervalMillis,
         HowTo howTo) {
 
@@ -51,12 +48,12 @@ public record ReplicaConfig(
                 heartbeatTicks,
                 electionTimeoutTicks,
                 logEntries,
-                version -> true,
+                UpgradePolicy.AT_ONCE,
                 0,
                 HowTo.SERVER);
     }
 
-    public ReplicaConfig with(IntPredicate mayUpgrade, long verifyIntervalMillis, HowTo howTo) {
+    public ReplicaConfig with(UpgradePolicy upgrades, long verifyIntervalMillis, HowTo howTo) {
         return new ReplicaConfig(
                 nodeId,
                 members,
@@ -64,7 +61,7 @@ public record ReplicaConfig(
                 heartbeatTicks,
                 electionTimeoutTicks,
                 logEntries,
-                mayUpgrade,
+                upgrades,
                 verifyIntervalMillis,
                 howTo);
     }
