@@ -8,7 +8,16 @@ spec:
   # The instances have to find each other before any of them is ready.
   publishNotReadyAddresses: true
   selector: {app: shop}
-  ports: [{name: http, port: 8080}, {name: nodes, appProtocol: tcp, port: 7000}]
+  ports: [{name: nodes, appProtocol: tcp, port: 7000}]
+---
+# For the application's clients. Unlike the Service above, it leaves out pods that are unready or stopping.
+apiVersion: v1
+kind: Service
+metadata:
+  name: shop-http
+spec:
+  selector: {app: shop}
+  ports: [{name: http, port: 8080}]
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -58,6 +67,10 @@ spec:
             failureThreshold: 6
           readinessProbe:
             httpGet: {path: /actuator/health/readiness, port: 8080}
+          lifecycle:
+            # Keeps serving until no machine sends new requests here. The image needs a sleep command.
+            preStop:
+              exec: {command: [sleep, "5"]}
           volumeMounts:
             - {name: data, mountPath: /data}
             - {name: secret, mountPath: /secret, readOnly: true}
