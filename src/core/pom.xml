@@ -123,6 +123,21 @@
 
   <build>
     <plugins>
+      <!-- For BuildCommit. A git.properties would appear as the application's own in /actuator/info. -->
+      <plugin>
+        <groupId>io.github.git-commit-id</groupId>
+        <artifactId>git-commit-id-maven-plugin</artifactId>
+        <configuration>
+          <generateGitPropertiesFilename>${project.build.outputDirectory}/lightraft/commit/built.properties</generateGitPropertiesFilename>
+          <includeOnlyProperties><includeOnlyProperty>^git.commit.id$</includeOnlyProperty></includeOnlyProperties>
+          <!-- JGit doesn't understand a linked worktree. -->
+          <useNativeGit>true</useNativeGit>
+          <gitDescribe><skip>true</skip></gitDescribe>
+          <failOnNoGitDirectory>false</failOnNoGitDirectory>
+          <failOnUnableToExtractRepoInfo>false</failOnUnableToExtractRepoInfo>
+          <verbose>false</verbose>
+        </configuration>
+      </plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>

@@ -1184,6 +1184,16 @@ components:
               summary: { type: string, description: The state in one sentence. }
               leaderId: { type: [integer, "null"] }
               term: { type: integer, format: int64 }
+              commit: { type: string, description: The commit that the answering node was built from. }
+              rules:
+                type: object
+                description: The version of the rules by which all nodes apply writes.
+                properties:
+                  inForce: { type: integer }
+                  next: { type: integer, description: The newest version that the answering node knows. Absent if it is in force. }
+                  nextAt: { type: string, format: date-time, description: When the starter's wait for the next version ends. }
+                  olderNodes: { $ref: "#/components/schemas/NodeIds" }
+                  summary: { type: string, description: The same in words. }
               unanswered: { $ref: "#/components/schemas/NodeIds" }
               nodes:
                 type: array
@@ -1462,6 +1472,9 @@ components:
       properties:
         nodeId: { $ref: "#/components/schemas/NodeId" }
         version: { type: string }
+        commit: { type: string, description: The commit that the node was built from. }
+        sqlite: { type: string, description: The version of its SQLite driver. }
+        newestRules: { type: integer, description: The newest version of the rules that it knows. }
         role: { type: string, description: The node's Raft role. For example LEADER or FOLLOWER. }
         term: { type: integer, format: int64 }
         leaderId: { type: integer }

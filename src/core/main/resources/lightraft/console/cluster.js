@@ -56,7 +56,7 @@ export default function cluster(root) {
     headline.dataset.tone = tone(state)
     root.classList.toggle('stale', !state)
     if (state) {
-      subline.textContent = `Cluster ${state.cluster}, as node ${state.nodeId} sees it`
+      subline.textContent = `Cluster ${state.cluster}, as node ${state.nodeId} sees it. ${state.rules?.summary ?? ''}`
       show(state)
     } else {
       lost()
@@ -116,6 +116,7 @@ export default function cluster(root) {
         report.readLease && row('Reads', reads(report.readLease), 'Whether it holds a read lease, and how many of its linearizable reads since it started asked no other node'),
         row('Database', bytes(report.databaseBytes), `The log uses another ${bytes(report.logBytes)}`),
         row('Disk', h('span.meter', null, meter(report), `${bytes(report.diskFreeBytes)} free`)),
+        report.commit && row('Commit', report.commit.slice(0, 8), `Lightraft ${report.version}, SQLite ${report.sqlite}`),
         report.certificateDaysLeft != null && row('Certificate', `${plural(report.certificateDaysLeft, 'day')} left`)) : h('p.muted', null,
         node.fault ? 'Connected, but it does not report its status.'
           : node.connected ? 'Connected, but it runs an older release that does not report its status.' : lastSeen(node.nodeId)),

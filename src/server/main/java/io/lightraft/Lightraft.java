@@ -6,6 +6,7 @@ import io.lightraft.cli.Commands;
 import io.lightraft.cli.StopSignals;
 import io.lightraft.cli.command.StandardStreams;
 import io.lightraft.common.DaemonThreads;
+import io.lightraft.server.console.BuildCommit;
 import java.security.Security;
 import java.util.List;
 import java.util.Objects;
@@ -37,6 +38,7 @@ public final class Lightraft {
         } else if (words.equals(List.of("--version"))) {
             String version = Lightraft.class.getPackage().getImplementationVersion();
             System.out.println("Lightraft " + Objects.requireNonNullElse(version, "(development build)"));
+            System.out.println("commit " + BuildCommit.ID);
         } else if (words.isEmpty() || args[0].startsWith("-")) {
             start(args); // without picocli, which takes long to load
         } else if (args[0].matches("\\d.*")) {

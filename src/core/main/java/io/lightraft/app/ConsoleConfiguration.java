@@ -93,7 +93,13 @@ class ConsoleConfiguration {
     }
 
     @Bean
-    ClusterView clusterView(ClusterConfig cluster, NodeAnswers answers, Database database) {
-        return new ClusterView(cluster.name(), answers, database.plans());
+    ClusterView clusterView(
+            ClusterConfig cluster,
+            NodeAnswers answers,
+            Database database,
+            SqliteStateMachine stateMachine,
+            NodeOptions options) {
+        return new ClusterView(
+                cluster.name(), answers, database.plans(), stateMachine.rules().inForce(), options.upgrades());
     }
 }

@@ -34,7 +34,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
                   --node.index=N           Start node N. As the first argument, N alone does the same.
                   --lightraft.config=FILE  Use FILE instead of ./lightraft.toml.
                   --KEY=VALUE              Set a Spring Boot property, such as --logging.level.io.lightraft=debug.
-                  --version                Print the version.
+                  --version                Print the version and the commit.
                   -h, --help               Print this help. After a command, print the help for that command.
                 """,
         usageHelpWidth = 120)

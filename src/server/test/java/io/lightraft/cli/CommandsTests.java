@@ -71,7 +71,7 @@ class CommandsTests {
     void printsTheVersion(CapturedOutput output) throws Exception {
         Lightraft.main(new String[] {"--version"});
 
-        assertThat(output.getOut().lines()).singleElement().asString().startsWith("Lightraft ");
+        assertThat(output.getOut()).matches("Lightraft .*\\Rcommit (\\p{XDigit}{40}|unknown)\\R");
     }
 
     @ParameterizedTest

@@ -1,12 +1,13 @@
 package io.lightraft.app.meter;
 
 import io.lightraft.node.health.Quarantine;
+import io.lightraft.sql.connection.SqliteVersion;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 
-/** {@code divergence} in /actuator/health. DOWN in quarantine; a mere alarm is shown as a detail. */
+/** {@code divergence} in /actuator/health. DOWN in quarantine; a mere alarm, or an untested SQLite, is a detail. */
 public final class DivergenceHealth implements HealthIndicator {
 
     private final Supplier<@Nullable Quarantine> ofNode;
@@ -22,6 +23,7 @@ public final class DivergenceHealth implements HealthIndicator {
         String reason = quarantine == null ? null : quarantine.reason();
         String alarm = quarantine == null ? null : quarantine.alarm();
         Health.Builder health = reason == null ? Health.up() : Health.down().withDetail("reason", reason);
+        SqliteVersion.warning().ifPresent(untested -> health.withDetail("sqlite", untested));
         return alarm == null
                 ? health.build()
                 : health.withDetail("alarm", alarm).build();

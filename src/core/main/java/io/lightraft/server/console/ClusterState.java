@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param state {@code GOOD}; {@code IMPAIRED} while the cluster serves but something is wrong; or {@code DOWN}
  * @param summary the state in a sentence or two
  * @param leaderId null if there is no leader
+ * @param commit the commit of the asked node's release
  * @param unanswered the members that gave no answer
  */
 public record ClusterState(
@@ -30,6 +31,8 @@ public record ClusterState(
         @JsonInclude(JsonInclude.Include.ALWAYS) @Nullable NodeId leaderId,
 
         long term,
+        String commit,
+        RulesState rules,
         List<NodeId> unanswered,
         List<Node> nodes) {
 

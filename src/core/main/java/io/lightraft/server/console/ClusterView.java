@@ -3,6 +3,7 @@ package io.lightraft.server.console;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.ReplicaStatus;
+import io.lightraft.node.api.UpgradePolicy;
 import io.lightraft.server.console.ClusterState.Node;
 import io.lightraft.server.console.NodeQuestions.Question;
 import io.lightraft.server.console.NodeQuestions.SlowAnswer;
@@ -13,6 +14,7 @@ import io.lightraft.sql.stats.StatementTotals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the reports of all nodes for the console, on demand and at most once a second. Thread-safe. */
@@ -37,6 +39,8 @@ public final class ClusterView {
     private final String cluster;
     private final NodeAnswers answers;
     private final QueryPlans plans;
+    private final IntSupplier rulesInForce;
+    private final UpgradePolicy upgrades;
     private final SharedAnswer<ClusterState> state = new SharedAnswer<>(this::readState, System::nanoTime);
     private final SharedAnswer<SlowStatementReport> slow =
             new SharedAnswer<>(this::readSlowStatements, System::nanoTime);
@@ -45,7 +49,10 @@ public final class ClusterView {
     private long committedBefore;
 
     /** Creates the view of the cluster with this name. */
-    public ClusterView(String cluster, NodeAnswers answers, QueryPlans plans) {
+    public ClusterView(
+            String cluster, NodeAnswers answers, QueryPlans plans, IntSupplier rulesInForce, UpgradePolicy upgrades) {
+        this.rulesInForce = rulesInForce;
+        this.upgrades = upgrades;
         this.cluster = cluster;
         this.answers = answers;
         this.plans = plans;
@@ -90,6 +97,8 @@ public final class ClusterView {
                 summary.words(),
                 leaderId,
                 term,
+                BuildCommit.ID,
+                RulesState.of(rulesInForce.getAsInt(), nodes, upgrades),
                 unanswered(reports),
                 nodes);
     }

@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * @param certificateDaysLeft the days until the first certificate expires; null if there is no certificate
  * @param unsavedSeconds the age of the oldest write that the backup lacks; null if there is none
  * @param readLease null if the node's release has no read leases
+ * @param commit see {@link BuildCommit}; null, like the next two, if the node's release doesn't report it
+ * @param sqlite the version of its sqlite-jdbc
+ * @param newestRules the newest version of the rules that it knows
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record NodeReport(
@@ -47,7 +50,10 @@ public record NodeReport(
         long logBytes,
         @Nullable Long certificateDaysLeft,
         @Nullable Double unsavedSeconds,
-        @Nullable LeaseReport readLease) {
+        @Nullable LeaseReport readLease,
+        @Nullable String commit,
+        @Nullable String sqlite,
+        @Nullable Integer newestRules) {
 
     boolean isUp() {
         return health.equals(HealthVerdict.State.UP.name());

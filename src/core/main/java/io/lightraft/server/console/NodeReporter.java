@@ -5,6 +5,8 @@ import io.lightraft.node.api.HealthVerdict;
 import io.lightraft.node.api.LeaseReport;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.sql.Latencies;
+import io.lightraft.sql.command.Rules;
+import io.lightraft.sql.connection.SqliteVersion;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -117,7 +119,10 @@ public final class NodeReporter {
                 logBytes.getAsLong(),
                 known.certificateDaysLeft(),
                 known.unsavedSeconds(),
-                readLease.get());
+                readLease.get(),
+                BuildCommit.ID,
+                SqliteVersion.running(),
+                Rules.NEWEST.version());
     }
 
     private static List<String> problems(ReplicaStatus now, HealthVerdict health, Findings known) {

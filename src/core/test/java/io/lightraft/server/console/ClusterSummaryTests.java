@@ -41,6 +41,9 @@ class ClusterSummaryTests {
                 0,
                 null,
                 null,
+                null,
+                null,
+                null,
                 null);
     }
 
@@ -144,6 +147,9 @@ class ClusterSummaryTests {
                 0,
                 0,
                 0,
+                null,
+                null,
+                null,
                 null,
                 null,
                 null);
