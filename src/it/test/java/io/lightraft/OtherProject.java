@@ -119,7 +119,7 @@ public final class OtherProject {
         }
     }
 
-    /** Runs Maven. It may have to download: Boot's parent names other versions of SQLite and Tomcat than this build. */
+    /** Runs Maven. It may have to download: Boot's parent names other versions of some libraries than this build. */
     private void maven(String... goals) throws Exception {
         List<String> command = new ArrayList<>(List.of(
                 BASE.resolve("mvnw").toString(),

@@ -25,6 +25,12 @@ class OldReleasesIT extends UpgradeTestSupport {
     }
 
     @Test
+    void transactionsWithRowLocksGoOnWhileAClusterKeepsRules8() throws Exception {
+        oldJar = jarOf("before-write-sets");
+        assertUpgradeFailsNoTransactionWithRowLocks();
+    }
+
+    @Test
     void newClusterOfMixedReleasesCanGoBackAndThenUpgrade() throws Exception {
         start(newJar, newJar, oldJar);
         startClientsOfAllNodes();

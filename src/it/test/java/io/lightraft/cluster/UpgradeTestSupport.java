@@ -88,6 +88,24 @@ abstract class UpgradeTestSupport {
         awaitNewestRules();
     }
 
+    void assertUpgradeFailsNoTransactionWithRowLocks() throws Exception {
+        start(oldJar, oldJar, oldJar);
+        String url = JdbcFailOverTests.url(cluster.files) + "?isolation=read-committed";
+        startClients("old driver", driverBeside(oldJar), url, "FOR UPDATE");
+        startClients("new driver", new io.lightraft.jdbc.Driver(), url, "FOR UPDATE");
+        lead(2);
+
+        restart(0, newJar);
+        lead(0);
+        restart(1, newJar);
+        lead(2);
+        restart(2, newJar);
+        awaitNewestRules();
+
+        assertNothingLostAndFilesEqual();
+        assertThat(ledger.failures()).isEmpty();
+    }
+
     void start(Path... jars) throws IOException {
         for (int node = 0; node < jars.length; node++) {
             cluster.start(node, jars[node]);

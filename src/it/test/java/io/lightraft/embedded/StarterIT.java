@@ -3,6 +3,7 @@ package io.lightraft.embedded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.OtherProject;
+import io.lightraft.OtherSqlite;
 import io.lightraft.cluster.Ports;
 import java.io.File;
 import java.nio.file.Files;
@@ -12,6 +13,8 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Builds a user's application that depends on the starter and sets no properties. */
 @Tag("thorough")
@@ -84,5 +87,15 @@ class StarterIT {
                 .contains("stock 3")
                 .doesNotContain("Exception", "Error", "WARN");
         assertThat(project.resolve("data")).isDirectoryContaining("glob:**.sqlite");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void anApplicationWithItsOwnSqliteMigratesAndIsToldThatItIsUntested(OtherSqlite own) throws Exception {
+        String dependency = "<dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId><version>"
+                + own.version + "</version></dependency>";
+
+        assertThat(MigratingShop.runIn(project, dependency))
+                .contains("books: 2", "health: UP {sqlite=SQLite " + own.version + " is untested");
     }
 }
