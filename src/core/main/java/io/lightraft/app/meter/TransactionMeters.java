@@ -3,6 +3,7 @@ package io.lightraft.app.meter;
 import io.lightraft.sql.transaction.TransactionServer;
 import io.lightraft.sql.transaction.lock.RowLocks;
 import io.lightraft.sql.transaction.report.ConflictCounts;
+import io.lightraft.sql.transaction.report.FallbackCause;
 import io.lightraft.sql.transaction.report.LockReason;
 import io.lightraft.sql.transaction.report.TransactionStats;
 import io.micrometer.core.instrument.Counter;
@@ -43,6 +44,13 @@ public final class TransactionMeters implements MeterBinder {
                     .tag("reason", reason.name().toLowerCase(Locale.ROOT))
                     .description(
                             "Times that a transaction took the write lock; GET /admin/transactions shows the statements")
+                    .register(registry);
+        }
+        for (FallbackCause cause : FallbackCause.values()) {
+            FunctionCounter.builder("lightraft.sql.fallbacks", stats.fallbacks(), counts -> counts.total(cause))
+                    .tag("cause", cause.name().toLowerCase(Locale.ROOT))
+                    .description(
+                            "READ COMMITTED transactions that stopped all writers, as a write could not be logged as rows")
                     .register(registry);
         }
         new Timers(registry)

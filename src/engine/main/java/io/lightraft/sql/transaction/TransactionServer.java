@@ -208,6 +208,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
                         changes,
                         lockless,
                         stats.replays(),
+                        stats.fallbacks(),
                         machine.file(),
                         limits.recordedBytes(),
                         () -> new Rules(machine.rules().inForce().getAsInt()).hasWriteSets()),

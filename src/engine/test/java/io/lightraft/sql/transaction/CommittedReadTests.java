@@ -67,6 +67,7 @@ class CommittedReadTests {
                         changes,
                         new LocklessWrites(new TableChanges(leader.machine, () -> true)),
                         new StatementStats(name -> false),
+                        leader.server.stats().fallbacks(),
                         leader.machine.file(),
                         Long.MAX_VALUE,
                         () -> true));

@@ -12,10 +12,10 @@ import io.lightraft.sql.rows.Spool;
 import io.lightraft.sql.rows.StoredTable;
 import io.lightraft.sql.schema.SchemaCatalog;
 import io.lightraft.sql.schema.SchemaEditor;
+import io.lightraft.sql.transaction.report.FallbackCause;
 import io.lightraft.sql.transaction.rewrite.WriteText;
 import java.io.IOException;
 import java.sql.SQLException;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +25,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.sqlite.Function;
 
 /** The hooks of one connection, and the functions that they call. Confined to the connection's user. */
@@ -50,30 +52,14 @@ public final class Capture {
         StatementResult run(String sql) throws SQLException, TransactionLost;
     }
 
-    /** What has become of a statement. Unless it is {@link Captured}, the caller must undo it. */
-    public sealed interface Outcome {}
-
-    public record Captured(StatementResult result, ChangedRows rows) implements Outcome {}
-
-    public enum Missed implements Outcome {
-        /** It changes something that no hook reports. */
-        UNSUPPORTED,
-        TOO_LARGE
-    }
-
-    /** Ends a statement from within one of the functions. */
-    static final class Miss extends Exception {
-        final Missed why;
-
-        Miss(Missed why) {
-            super(why.name(), null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
-            this.why = why;
-        }
-    }
+    public record Captured(StatementResult result, ChangedRows rows) {}
 
     private interface Call {
-        void on(TouchedRows touched, List<@Nullable Object> arguments) throws SQLException, IOException, Miss;
+        void on(TouchedRows touched, List<@Nullable Object> arguments)
+                throws SQLException, IOException, CaptureRefusedException;
     }
+
+    private static final Logger LOG = LoggerFactory.getLogger(Capture.class);
 
     /** Only such a function may be in the condition of an index. */
     private static final int DETERMINISTIC = Function.FLAG_DETERMINISTIC;
@@ -98,7 +84,8 @@ public final class Capture {
         define(HookSchema.LIFT, 0, 1, (touched, call) -> touched.liftGhost());
         define(HookSchema.SEQUENCES, 0, 0, (touched, call) -> touched.saveSequences());
         define(HookSchema.REFUSE, 0, 0, (touched, call) -> {
-            throw new Miss(Missed.UNSUPPORTED);
+            throw new CaptureRefusedException(
+                    FallbackCause.values()[((Long) Objects.requireNonNull(call.get(0))).intValue()]);
         });
         schema.use(this::hooksOn);
     }
@@ -129,7 +116,7 @@ public final class Capture {
                         call.on(running.get(), arguments());
                     }
                     result(answer);
-                } catch (SQLException | IOException | Miss | RuntimeException | Error e) {
+                } catch (SQLException | IOException | CaptureRefusedException | RuntimeException | Error e) {
                     fault = e;
                     error("the statement's rows can't be captured");
                 }
@@ -143,15 +130,18 @@ public final class Capture {
      *
      * @param tables all that it may write
      */
-    public Outcome run(WriteText text, String sql, TableSet tables, Context context, Spool out, Write write)
-            throws SQLException, TransactionLost {
-        Collection<String> names = tables.isAll() ? schema.allTables() : tables.names();
-        if (schema.mayBeListedBy(sql) || schema.load(names).isEmpty()) {
-            return Missed.UNSUPPORTED;
+    public Captured run(WriteText text, String sql, TableSet tables, Context context, Spool out, Write write)
+            throws SQLException, TransactionLost, CaptureRefusedException {
+        if (schema.mayBeListedBy(sql)) {
+            throw new CaptureRefusedException(FallbackCause.PRAGMA_FUNCTION);
+        } else if (schema.load(tables.isAll() ? schema.allTables() : tables.names())
+                .isEmpty()) {
+            throw new CaptureRefusedException(FallbackCause.UNSUPPORTED_TABLE);
         }
         HookSchema loaded = Objects.requireNonNull(hooks);
-        if (loaded.escapesHooks(text)) {
-            return Missed.UNSUPPORTED;
+        Optional<FallbackCause> unnoticed = loaded.whyUnnoticed(text);
+        if (unnoticed.isPresent()) {
+            throw new CaptureRefusedException(unnoticed.get());
         }
         try (TouchedRows touched = new TouchedRows(writer, text.table(), context, out)) {
             if (text.table().equals(WriteAccess.SEQUENCES)) {
@@ -159,22 +149,25 @@ public final class Capture {
             }
             StatementResult result = runWith(touched, lockingMetRows(text, sql, loaded), write);
             boolean hasFailed = result instanceof StatementResult.Failed;
-            if (!schema.isLoaded()) { // a rollback has dropped the hooks, and the statement may have run again
-                return hasFailed ? new Captured(result, ChangedRows.NONE) : Missed.UNSUPPORTED;
-            }
-            if (hasFailed && compilesOnlyWithoutHooks(sql)) {
-                return Missed.UNSUPPORTED;
+            if (!schema.isLoaded()) { // undoing its first run has dropped the hooks
+                if (!hasFailed) {
+                    throw new CaptureRefusedException(FallbackCause.LONG_PATTERN);
+                }
+                return new Captured(result, ChangedRows.NONE);
+            } else if (hasFailed && compilesOnlyWithoutHooks(sql)) {
+                throw new CaptureRefusedException(FallbackCause.INVALID_SCHEMA);
             }
             return new Captured(result, schema.isLoaded() ? touched.compare(hasFailed) : ChangedRows.NONE);
-        } catch (Miss miss) {
-            return miss.why;
         } catch (IOException e) {
-            return Missed.TOO_LARGE; // for the disk
+            LOG.warn("Can't write a transaction's rows to a temporary file beside {}: {}", writer.file(), e.toString());
+            throw new CaptureRefusedException(FallbackCause.TEMPORARY_FILE);
         } catch (SQLException e) {
-            if (!SqlErrors.isDeterministic(e)) {
-                throw e;
+            if (SqlErrors.isDiskFull(e)) {
+                throw new CaptureRefusedException(FallbackCause.DISK_SPACE);
+            } else if (SqlErrors.isDeterministic(e)) {
+                throw new CaptureRefusedException(FallbackCause.ROW_TOO_LARGE);
             }
-            return Missed.UNSUPPORTED; // a row can't be read within the limits on lengths and columns
+            throw e;
         }
     }
 
@@ -209,7 +202,7 @@ public final class Capture {
     }
 
     private StatementResult runWith(TouchedRows touched, String sql, Write write)
-            throws SQLException, TransactionLost, IOException, Miss {
+            throws SQLException, TransactionLost, IOException, CaptureRefusedException {
         running = Optional.of(touched);
         try {
             return write.run(sql);
@@ -219,14 +212,14 @@ public final class Capture {
         }
     }
 
-    private void throwFault() throws SQLException, IOException, Miss {
+    private void throwFault() throws SQLException, IOException, CaptureRefusedException {
         Throwable thrown = fault;
         fault = null;
         if (thrown instanceof SQLException e) {
             throw e;
         } else if (thrown instanceof IOException e) {
             throw e;
-        } else if (thrown instanceof Miss e) {
+        } else if (thrown instanceof CaptureRefusedException e) {
             throw e;
         } else if (thrown != null) {
             throw new IllegalStateException("failed to capture a row", thrown);

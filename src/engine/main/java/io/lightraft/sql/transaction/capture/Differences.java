@@ -15,6 +15,7 @@ import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.transaction.lock.LockKey;
 import io.lightraft.sql.transaction.lock.LockMode;
 import io.lightraft.sql.transaction.lock.LockSet;
+import io.lightraft.sql.transaction.report.FallbackCause;
 import io.lightraft.sql.transaction.rewrite.RowId;
 import io.lightraft.sql.transaction.rewrite.ValueHashes;
 import java.io.ByteArrayInputStream;
@@ -251,9 +252,12 @@ final class Differences implements AutoCloseable {
         return hasRecords;
     }
 
-    boolean fitLimits() {
-        return own.found().size() + own.keys().size() + otherRows.size() + newKeys.size() <= context.maxLocks()
-                && out.size() - start + later.size() <= context.maxBytes();
+    Optional<FallbackCause> exceededLimit() {
+        if (own.found().size() + own.keys().size() + otherRows.size() + newKeys.size() > context.maxLocks()) {
+            return Optional.of(FallbackCause.TOO_MANY_LOCKS);
+        }
+        boolean isTooLarge = out.size() - start + later.size() > context.maxBytes();
+        return isTooLarge ? Optional.of(FallbackCause.TOO_MANY_BYTES) : Optional.empty();
     }
 
     ChangedRows finish() throws IOException {

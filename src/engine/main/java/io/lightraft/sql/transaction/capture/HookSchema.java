@@ -12,6 +12,7 @@ import io.lightraft.sql.schema.TableColumn;
 import io.lightraft.sql.schema.TableDefinition;
 import io.lightraft.sql.text.Token;
 import io.lightraft.sql.text.Tokens;
+import io.lightraft.sql.transaction.report.FallbackCause;
 import io.lightraft.sql.transaction.rewrite.TriggerText;
 import io.lightraft.sql.transaction.rewrite.WriteText;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -171,8 +173,12 @@ final class HookSchema {
                     nameOf(table.rootPage(), verb),
                     "BEFORE " + verb,
                     table.name(),
-                    "BEGIN SELECT " + REFUSE + "(); END");
+                    "BEGIN" + refusal(whyUnhooked(table)) + " END");
         }
+    }
+
+    private static String refusal(FallbackCause cause) {
+        return " SELECT " + REFUSE + "(" + cause.ordinal() + ");";
     }
 
     private void addTrigger(String name, String event, String table, String rest) {
@@ -187,7 +193,9 @@ final class HookSchema {
     private void editTrigger(SchemaObject trigger) {
         TriggerText text = new TriggerText(trigger.sql());
         StringBuilder sql = new StringBuilder(trigger.sql());
-        boolean escapes = PrivateSchema.mayListSchema(trigger.sql(), catalog);
+        Optional<FallbackCause> refused = PrivateSchema.mayListSchema(trigger.sql(), catalog)
+                ? Optional.of(FallbackCause.PRAGMA_FUNCTION)
+                : Optional.empty();
         boolean writesSequences = false;
         List<TriggerText.Write> writes = text.writes();
         for (int i = writes.size() - 1; i >= 0; i--) { // backwards, so that earlier offsets stay valid
@@ -198,7 +206,7 @@ final class HookSchema {
             if (table != null && table.takesCommands() && listsOwnColumns(write, table)) {
                 sql.replace(offset + write.name().start(), offset + write.name().end(), nameOf(table.id(), "commands"));
             } else {
-                escapes |= escapesHooks(write);
+                refused = refused.or(() -> whyUnnoticed(write));
                 lockMetRows(write, sql, offset);
             }
         }
@@ -206,10 +214,13 @@ final class HookSchema {
             sql.insert(text.bodyOffset(), " SELECT " + SEQUENCES + "();");
         }
         boolean isEdited = !trigger.sql().contentEquals(sql);
-        if (escapes || (isEdited && !isExact(trigger.sql()))) {
+        if (refused.isEmpty() && isEdited && !isExact(trigger.sql())) {
+            refused = Optional.of(FallbackCause.UNSUPPORTED_TABLE);
+        }
+        if (refused.isPresent()) {
             redefine(
                     trigger,
-                    sql.insert(text.bodyOffset(), " SELECT " + REFUSE + "();").toString());
+                    sql.insert(text.bodyOffset(), refusal(refused.get())).toString());
         } else if (isEdited) {
             redefine(trigger, sql.toString());
         }
@@ -222,18 +233,27 @@ final class HookSchema {
         return !write.listedColumns().isEmpty() && own.containsAll(write.listedColumns());
     }
 
-    /** Whether a write would change its table unnoticed. One to a table that is missing just fails. */
-    boolean escapesHooks(WriteText write) {
+    /** Returns why no hook would report the rows of a write's own table. A write to a table that is missing just fails. */
+    Optional<FallbackCause> whyUnnoticed(WriteText write) {
         SchemaObject target = catalog.find(write.table());
         StoredTable table = hooked.get(write.table());
         if (table != null) {
-            return table.takesCommands()
+            boolean isCommand = table.takesCommands()
                     || (table.fullText().isPresent() && write.listedColumns().contains(write.table()));
+            return isCommand ? Optional.of(FallbackCause.FULL_TEXT_COMMAND) : Optional.empty();
+        } else if (write.table().equals(WriteAccess.SEQUENCES)) {
+            return Optional.empty();
+        } else if (target == null) {
+            return write.table().startsWith("sqlite_") ? Optional.of(FallbackCause.SYSTEM_TABLE) : Optional.empty();
         }
-        boolean isView = target != null && target.type() == SchemaObject.Type.VIEW;
-        return !isView
-                && !write.table().equals(WriteAccess.SEQUENCES)
-                && (target != null || write.table().startsWith("sqlite_"));
+        return target.type() == SchemaObject.Type.VIEW ? Optional.empty() : Optional.of(whyUnhooked(target));
+    }
+
+    private static FallbackCause whyUnhooked(SchemaObject table) {
+        if (table.isVirtualTable()) {
+            return FallbackCause.VIRTUAL_TABLE;
+        }
+        return table.isInternal() ? FallbackCause.SYSTEM_TABLE : FallbackCause.UNSUPPORTED_TABLE;
     }
 
     /** Makes an upsert report the row that it meets, even if its WHERE is false. */

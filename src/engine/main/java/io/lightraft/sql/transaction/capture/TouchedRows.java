@@ -6,8 +6,7 @@ import io.lightraft.sql.feed.RowCodec;
 import io.lightraft.sql.feed.SavedRows;
 import io.lightraft.sql.rows.Spool;
 import io.lightraft.sql.rows.StoredTable;
-import io.lightraft.sql.transaction.capture.Capture.Miss;
-import io.lightraft.sql.transaction.capture.Capture.Missed;
+import io.lightraft.sql.transaction.report.FallbackCause;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -57,7 +56,7 @@ final class TouchedRows implements AutoCloseable {
     }
 
     /** The first call for a key comes before any change to its row. */
-    void touch(StoredTable table, List<@Nullable Object> key) throws SQLException, Miss {
+    void touch(StoredTable table, List<@Nullable Object> key) throws SQLException, CaptureRefusedException {
         if (!tables.contains(table)) {
             tables.add(table);
         }
@@ -66,7 +65,7 @@ final class TouchedRows implements AutoCloseable {
             List<@Nullable Object> row = read(table, key);
             before.save(name, row.isEmpty() ? ABSENT : RowCodec.encode(row));
             if (before.fileBytes() > context.maxBytes()) {
-                throw new Miss(Missed.TOO_LARGE);
+                throw new CaptureRefusedException(FallbackCause.TOO_MANY_BYTES);
             }
         }
     }
@@ -89,20 +88,20 @@ final class TouchedRows implements AutoCloseable {
         return row;
     }
 
-    void command(StoredTable index, List<@Nullable Object> values) throws IOException, Miss {
+    void command(StoredTable index, List<@Nullable Object> values) throws IOException, CaptureRefusedException {
         Object command = values.get(values.size() - 1);
         boolean deletes = command instanceof RowCodec.Text text
                 && new String(text.bytes(), StandardCharsets.UTF_8).equalsIgnoreCase("delete");
         if (!(values.get(0) instanceof Long) || (command != null && !deletes)) {
-            throw new Miss(Missed.UNSUPPORTED); // it depends on more than its values
+            throw new CaptureRefusedException(FallbackCause.FULL_TEXT_COMMAND); // it depends on more than its values
         }
         differences.addCommand(index, values);
     }
 
     /** Comes right before SQLite chooses a rowid, which then lies above those of the rows that it doesn't see. */
-    void plantGhost(StoredTable table) throws SQLException, Miss {
+    void plantGhost(StoredTable table) throws SQLException, CaptureRefusedException {
         if (ghost.isPresent()) {
-            throw new Miss(Missed.UNSUPPORTED); // its row was skipped before any CHECK
+            throw new CaptureRefusedException(FallbackCause.SKIPPED_ROW); // its row was skipped before any CHECK
         } else if (table.hasAutoincrement()) {
             counted.add(table);
         }
@@ -123,33 +122,33 @@ final class TouchedRows implements AutoCloseable {
         }
     }
 
-    void saveSequences() throws SQLException, Miss {
+    void saveSequences() throws SQLException, CaptureRefusedException {
         if (sequences.isEmpty()) {
             sequences = Optional.of(readSequences());
         }
     }
 
-    private Map<String, Long> readSequences() throws SQLException, Miss {
+    private Map<String, Long> readSequences() throws SQLException, CaptureRefusedException {
         Map<String, Long> counters = new TreeMap<>();
         for (List<@Nullable Object> row :
                 writer.cache().rows("SELECT name, seq FROM main.sqlite_sequence", Integer.MAX_VALUE)) {
             if (!(row.get(0) instanceof String name && row.get(1) instanceof Long value)
                     || counters.put(name, value) != null) {
-                throw new Miss(Missed.UNSUPPORTED);
+                throw new CaptureRefusedException(FallbackCause.SEQUENCE_RESET);
             }
         }
         return counters;
     }
 
     /** Compares each row with the present one, and appends the differences. Call it once, after the statement. */
-    ChangedRows compare(boolean hasFailed) throws SQLException, IOException, Miss {
+    ChangedRows compare(boolean hasFailed) throws SQLException, IOException, CaptureRefusedException {
         if (ghost.isPresent() && !hasFailed) {
-            throw new Miss(Missed.UNSUPPORTED);
+            throw new CaptureRefusedException(FallbackCause.SKIPPED_ROW);
         }
         liftGhost();
         try {
             if (!before.forEach((name, old) -> compare(RowCodec.decode(name), RowCodec.decode(old), hasFailed))) {
-                throw new Miss(Missed.TOO_LARGE);
+                throw new CaptureRefusedException(differences.exceededLimit().orElseThrow());
             }
         } catch (UncheckedIOException e) {
             throw e.getCause();
@@ -183,19 +182,19 @@ final class TouchedRows implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return differences.fitLimits();
+        return differences.exceededLimit().isEmpty();
     }
 
     /** Counters are merged by their maximum, so only an increase can be logged. */
-    private void compareSequences(Map<String, Long> old) throws SQLException, IOException, Miss {
+    private void compareSequences(Map<String, Long> old) throws SQLException, IOException, CaptureRefusedException {
         Map<String, Long> now = readSequences();
         if (!now.keySet().containsAll(old.keySet())) {
-            throw new Miss(Missed.UNSUPPORTED);
+            throw new CaptureRefusedException(FallbackCause.SEQUENCE_RESET);
         }
         for (Map.Entry<String, Long> counter : now.entrySet()) {
             Long was = old.get(counter.getKey());
             if (was != null && counter.getValue() < was) {
-                throw new Miss(Missed.UNSUPPORTED);
+                throw new CaptureRefusedException(FallbackCause.SEQUENCE_RESET);
             } else if (!counter.getValue().equals(was)) {
                 differences.addSequence(counter.getKey(), counter.getValue());
             }

@@ -32,6 +32,7 @@ import io.lightraft.sql.table.InternalTables;
 import io.lightraft.sql.text.QueryCost;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.transaction.capture.Capture;
+import io.lightraft.sql.transaction.capture.CaptureRefusedException;
 import io.lightraft.sql.transaction.outcome.Conflict;
 import io.lightraft.sql.transaction.outcome.ConflictException;
 import io.lightraft.sql.transaction.protocol.TransactionTime;
@@ -377,9 +378,9 @@ public final class TransactionConnection {
     }
 
     /** See {@link Capture#run}. */
-    public Capture.Outcome capture(
+    public Capture.Captured capture(
             WriteText text, RecordedStatement write, TableSet tables, Capture.Context context, Spool out)
-            throws SQLException, CommandExecutor.TransactionLost {
+            throws SQLException, CommandExecutor.TransactionLost, CaptureRefusedException {
         Statement sent = write.statement();
         return hooks().run(text, sent.sql(), tables, context, out, sql -> {
             RecordedStatement edited = write.with(new Statement(sql, sent.positional(), sent.named()), write.moment());

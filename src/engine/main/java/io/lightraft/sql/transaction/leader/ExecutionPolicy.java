@@ -15,7 +15,9 @@ import io.lightraft.sql.transaction.protocol.TransactionRequest;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Locking;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Purpose;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
+import io.lightraft.sql.transaction.report.FallbackCause;
 import io.lightraft.sql.transaction.report.LockReason;
+import io.lightraft.sql.transaction.report.TransactionReport.LockCause;
 import io.lightraft.sql.transaction.report.TransactionReport.Mode;
 import io.lightraft.sql.transaction.statement.Finding;
 import io.lightraft.sql.transaction.statement.Rehearsal;
@@ -24,7 +26,7 @@ import java.util.Optional;
 
 /**
  * Decides how a statement runs, and is the only place that decides to take the write lock. It is pure: what only an
- * attempt can show comes back to it as a {@link Finding}.
+ * attempt can show comes back to it as a {@link Finding} or a {@link FallbackCause}.
  */
 final class ExecutionPolicy {
 
@@ -51,7 +53,21 @@ final class ExecutionPolicy {
     }
 
     /** The transaction takes the write lock first. */
-    record Escalate(LockReason reason) implements Decision {}
+    record Escalate(LockReason reason, Optional<FallbackCause> fallback) implements Decision {
+
+        Escalate(LockReason reason) {
+            this(reason, Optional.empty());
+        }
+
+        Escalate(FallbackCause fallback) {
+            this(fallback.reason(), Optional.of(fallback));
+        }
+
+        LockCause causedBy(String statement) {
+            return fallback.map(cause -> LockCause.of(cause, statement))
+                    .orElseGet(() -> LockCause.of(reason, statement));
+        }
+    }
 
     /** The statement fails, and the transaction stays open. */
     record Refuse(StatementResult.Failed failure) implements Decision {}
@@ -83,6 +99,11 @@ final class ExecutionPolicy {
         return isForUpdate ? LockReason.FOR_UPDATE : LockReason.HEAVY_WRITE;
     }
 
+    /** Decides about a write whose rows could not be captured. */
+    static Decision forFallback(FallbackCause cause) {
+        return new Escalate(cause);
+    }
+
     static Decision forStatement(
             TransactionState state,
             Mode mode,
@@ -108,7 +129,7 @@ final class ExecutionPolicy {
             return Run.ON_OWN_CONNECTION;
         }
         if (record.state().replaysNeedWriteLock()) { // it has waited for a lock, or lent this one
-            return new Escalate(reasonOfReplay(record));
+            return forReplay(record);
         } else if (mode == Mode.DEFAULT || state instanceof Stale) {
             return escalate(state, LockReason.FIRST_WRITE);
         } else if (writes(text) && !changesOnlyRows(text)) {
@@ -125,8 +146,7 @@ final class ExecutionPolicy {
                 record.locksRows() && isPlainSelect(text) ? Run.ON_COPIES : new Escalate(LockReason.SLOW_STATEMENT);
             case NOT_COPYABLE -> new Escalate(LockReason.SLOW_STATEMENT);
             case REPLAY_TOO_LONG -> new Escalate(LockReason.REPLAY_BUDGET);
-            case NOT_CAPTURED -> new Escalate(LockReason.UNREPEATABLE_WRITE);
-            case TOO_MANY_ROWS -> new Escalate(LockReason.TOO_MANY_ROWS);
+
             case REHEARSED, NOT_REHEARSED -> new Escalate(LockReason.HEAVY_WRITE);
             case NO_TABLE_TO_LOCK -> new Escalate(LockReason.FOR_UPDATE);
         };
@@ -179,19 +199,21 @@ final class ExecutionPolicy {
         };
     }
 
-    private static LockReason reasonOfReplay(TransactionRecord record) {
-        return record.state().isMigration() ? LockReason.SCHEMA_CHANGE : LockReason.UNREPEATABLE_WRITE;
+    private static Escalate forReplay(TransactionRecord record) {
+        return record.state().isMigration()
+                ? new Escalate(LockReason.SCHEMA_CHANGE)
+                : new Escalate(record.fallbackCause());
     }
 
     /** Decides whether a COMMIT takes the write lock for itself, because it would hold up or affect a group. */
-    static Optional<LockReason> beforeCommit(TransactionState state, TransactionRecord record) {
+    static Optional<Escalate> beforeCommit(TransactionState state, TransactionRecord record) {
         if (!(state instanceof Optimistic)) {
             return Optional.empty();
         } else if (record.state().replaysNeedWriteLock()) {
-            return Optional.of(reasonOfReplay(record));
+            return Optional.of(forReplay(record));
         }
         boolean isLarge = record.isTooLongForGroup() || (record.budget().isSpent() && !record.fitsAnyBase());
-        return isLarge ? Optional.of(LockReason.REPLAY_BUDGET) : Optional.empty();
+        return isLarge ? Optional.of(new Escalate(LockReason.REPLAY_BUDGET)) : Optional.empty();
     }
 
     private static Decision escalate(TransactionState state, LockReason reason) {

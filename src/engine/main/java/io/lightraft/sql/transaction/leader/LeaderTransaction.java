@@ -28,8 +28,6 @@ import io.lightraft.sql.transaction.replay.ReplayBudget.Retention;
 import io.lightraft.sql.transaction.replay.Replayer;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.report.HeldLock;
-import io.lightraft.sql.transaction.report.LockReason;
-import io.lightraft.sql.transaction.report.TransactionReport.LockCause;
 import io.lightraft.sql.transaction.report.TransactionReport.Mode;
 import io.lightraft.sql.transaction.report.WaitReason;
 import io.lightraft.sql.transaction.statement.GeneratedRowids;
@@ -213,7 +211,10 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
      * @throws ReplicaException.Busy if the database stayed in use
      */
     void becomeExclusive(
-            WriteLock<List<StatementResult>> lock, LockReason reason, Replay replay, RequestDeadline deadline)
+            WriteLock<List<StatementResult>> lock,
+            ExecutionPolicy.Escalate reason,
+            Replay replay,
+            RequestDeadline deadline)
             throws SQLException, TransactionLost, TransactionEndedException {
         if (state instanceof Optimistic optimistic && optimistic.term() != lock.term()) {
             throw EndReason.LEADER_CHANGED.exception();
@@ -227,7 +228,7 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
                 });
             }
             HeldLock held = new HeldLock(
-                    lock, LockCause.of(reason, statement()), leader.time().nanoTime());
+                    lock, reason.causedBy(statement()), leader.time().nanoTime());
             move(new Exclusive(writer, held));
             leader.stats().tookLock(held);
         } finally {

@@ -44,7 +44,7 @@ record LowDiskCheck(LeaderTransaction transaction, LeaderServices leader, Writer
         } else if (Deletions.addsNothing(statements)) {
             return Commit.AS_USUAL;
         } else if (transaction.state() instanceof TransactionState.Optimistic) {
-            writer.takeLock(LockReason.LOW_DISK_SPACE, deadline);
+            writer.takeLock(new ExecutionPolicy.Escalate(LockReason.LOW_DISK_SPACE), deadline);
         }
         Size before = transaction.onCommittedState(Size::of);
         Size after = transaction.onOwnConnection(Size::of);

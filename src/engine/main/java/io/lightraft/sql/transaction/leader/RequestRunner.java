@@ -28,7 +28,6 @@ import io.lightraft.sql.transaction.protocol.TransactionRequest.Nesting;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Purpose;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.TimeoutScope;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
-import io.lightraft.sql.transaction.report.LockReason;
 import io.lightraft.sql.transaction.report.TransactionReport.Mode;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -166,7 +165,7 @@ public final class RequestRunner {
         TransactionRecord record = transaction.record();
         record.addLockedRows();
         LowDiskCheck.Commit commit = new LowDiskCheck(transaction, leader, writer).run(deadline);
-        Optional<LockReason> reason = ExecutionPolicy.beforeCommit(transaction.state(), record);
+        Optional<Escalate> reason = ExecutionPolicy.beforeCommit(transaction.state(), record);
         if (commit == LowDiskCheck.Commit.AS_USUAL && reason.isPresent()) {
             if (record.fitsAnyBase()) {
                 writer.takeLockToAppend(reason.get(), deadline);
@@ -363,7 +362,7 @@ public final class RequestRunner {
                         ErrorCode.LOCK_NOT_AVAILABLE.refine(SqlErrors.BUSY),
                         "database is locked: another transaction holds the write lock (NOWAIT)"));
             }
-            writer.takeLock(escalate.reason(), deadline);
+            writer.takeLock(escalate, deadline);
             if (transaction.state() instanceof TransactionState.Stale stale) {
                 return Optional.of(stale.conflict().ofSnapshot());
             }

@@ -9,9 +9,11 @@ import io.lightraft.sql.text.SqlText.Kind;
 import io.lightraft.sql.text.SqlTexts;
 import io.lightraft.sql.transaction.leader.ExecutionPolicy.Decision;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
+import io.lightraft.sql.transaction.report.FallbackCause;
 import io.lightraft.sql.transaction.statement.Finding;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The statements of one request, and their results so far. */
 final class RequestStatements {
@@ -21,6 +23,10 @@ final class RequestStatements {
     private final List<StatementResult> results = new ArrayList<>();
     private final long[] runNanos;
     private Finding finding = Finding.NONE;
+
+    /** Why the next statement needs the write lock, if its rows could not be captured. */
+    private Optional<FallbackCause> fallback = Optional.empty();
+
     private boolean stopped;
 
     RequestStatements(Command.Write command, LeaderTransaction transaction) {
@@ -66,6 +72,9 @@ final class RequestStatements {
     /** Asks the policy how the next statement runs. */
     Decision decide() throws TransactionEndedException {
         transaction.setStatement(next().sql());
+        if (fallback.isPresent() && transaction.state().writeLock().isEmpty()) {
+            return ExecutionPolicy.forFallback(fallback.get());
+        }
         return ExecutionPolicy.forStatement(
                 transaction.state(), transaction.mode(), next(), nextText(), finding, transaction.record());
     }
@@ -79,9 +88,14 @@ final class RequestStatements {
         finding = newFinding;
     }
 
+    void fallBack(FallbackCause cause) {
+        fallback = Optional.of(cause);
+    }
+
     /** Adds the result of the next statement. A failure stops the rest where it would in a log entry. */
     void answer(StatementResult result) {
         results.add(result);
+        fallback = Optional.empty();
         finding = Finding.NONE;
         if (result instanceof StatementResult.Failed failed) {
             stopped = command.mode() != Command.Mode.EACH || SqlErrors.isOfLightraft(failed.code());

@@ -227,7 +227,7 @@ final class StatementLoop {
     private void carryOut(Decision decision, RequestDeadline until)
             throws SQLException, TransactionLost, TransactionEndedException {
         if (decision instanceof Escalate escalate) {
-            writer.takeLock(escalate.reason(), until);
+            writer.takeLock(escalate, until);
             hasJustTakenLock = true;
         } else if (decision instanceof ExecutionPolicy.Refuse refuse) {
             answer(refuse.failure());
@@ -379,6 +379,8 @@ final class StatementLoop {
             drawn = done;
         } else if (outcome instanceof Outcome.Unfit unfit) {
             statements.found(unfit.finding());
+        } else if (outcome instanceof Outcome.FallsBack fallback) {
+            statements.fallBack(fallback.cause());
         } else if (outcome instanceof Outcome.Blocked blocked) {
             obstacle = blocked;
         } else if (outcome instanceof Outcome.PrefersTable preferred) {

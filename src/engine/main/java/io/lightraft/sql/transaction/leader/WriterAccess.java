@@ -1,11 +1,14 @@
 package io.lightraft.sql.transaction.leader;
 
+import io.lightraft.sql.transaction.report.LockReason;
+
 import io.lightraft.node.api.Leadership;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.WriteLock;
 import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.transaction.connection.SharedWriter;
+import io.lightraft.sql.transaction.leader.ExecutionPolicy.Escalate;
 import io.lightraft.sql.transaction.leader.TransactionState.Exclusive;
 import io.lightraft.sql.transaction.leader.TransactionState.Optimistic;
 import io.lightraft.sql.transaction.outcome.ConflictException;
@@ -13,7 +16,6 @@ import io.lightraft.sql.transaction.outcome.EndReason;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.protocol.RequestDeadline;
 import io.lightraft.sql.transaction.replay.Replayer;
-import io.lightraft.sql.transaction.report.LockReason;
 import io.lightraft.sql.transaction.report.TransactionReport.Mode;
 import io.lightraft.sql.transaction.report.WaitReason;
 import java.sql.SQLException;
@@ -62,7 +64,7 @@ record WriterAccess(LeaderTransaction transaction, LeaderServices leader, Freshn
     }
 
     /** Makes the transaction {@link Exclusive}, or {@link Stale} if it is not concurrent and what it has read has changed. */
-    void takeLock(LockReason reason, RequestDeadline deadline)
+    void takeLock(Escalate reason, RequestDeadline deadline)
             throws SQLException, TransactionLost, TransactionEndedException {
         takeLock(reason, Replayer::replayAll, deadline);
     }
@@ -71,7 +73,7 @@ record WriterAccess(LeaderTransaction transaction, LeaderServices leader, Freshn
      * Takes the write lock for a COMMIT that needs no replay, unless the schema changes meanwhile. Without one, its connection
      * lacks the transaction's writes.
      */
-    void takeLockToAppend(LockReason reason, RequestDeadline deadline)
+    void takeLockToAppend(Escalate reason, RequestDeadline deadline)
             throws SQLException, TransactionLost, TransactionEndedException {
         LeaderTransaction.Replay ifNeeded = replayer -> {
             if (!transaction.record().fitsAnyBase()) {
@@ -81,7 +83,7 @@ record WriterAccess(LeaderTransaction transaction, LeaderServices leader, Freshn
         takeLock(reason, ifNeeded, deadline);
     }
 
-    private void takeLock(LockReason reason, LeaderTransaction.Replay replay, RequestDeadline deadline)
+    private void takeLock(Escalate reason, LeaderTransaction.Replay replay, RequestDeadline deadline)
             throws SQLException, TransactionLost, TransactionEndedException {
         long startNanos = leader.time().nanoTime();
         CompletableFuture<WriteLock<List<StatementResult>>> granted =

@@ -17,6 +17,7 @@ import io.lightraft.sql.rows.Spool;
 import io.lightraft.sql.text.FeedPragma;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.transaction.capture.Capture;
+import io.lightraft.sql.transaction.capture.CaptureRefusedException;
 import io.lightraft.sql.transaction.connection.TransactionConnection;
 import io.lightraft.sql.transaction.outcome.Conflict;
 import io.lightraft.sql.transaction.outcome.ConflictException;
@@ -168,12 +169,14 @@ public record OldRules(TransactionConnection connection) {
                 2 * MAX_ROW_BYTES);
         WriteText text = record.planner(connection).write(sent.statement().sql());
         try (Spool out = record.services().newSpool()) {
-            if (!(connection.capture(text, sent, TableSet.ALL, alone, out) instanceof Capture.Captured again)
-                    || !ExpectedResult.of(changes.answer()).matches(again.result())) {
+            Capture.Captured again = connection.capture(text, sent, TableSet.ALL, alone, out);
+            if (!ExpectedResult.of(changes.answer()).matches(again.result())) {
                 return false;
             }
             RowChanges now = new RowChanges(List.of(), again.result(), out.size(), () -> out.read(0, out.size()));
             return bodiesOf(KeyedWrite.allIn(now, connection.privateSchema())).equals(bodiesOf(writes));
+        } catch (CaptureRefusedException e) {
+            return false;
         }
     }
 

@@ -5,6 +5,7 @@ import io.lightraft.sql.rows.Spool;
 import io.lightraft.sql.stats.StatementStats;
 import io.lightraft.sql.transaction.connection.TransactionConnections;
 import io.lightraft.sql.transaction.lock.RowLocks;
+import io.lightraft.sql.transaction.report.FallbackCounts;
 import java.nio.file.Path;
 import java.util.function.BooleanSupplier;
 
@@ -21,6 +22,7 @@ public record RecordServices(
         TableChanges tables,
         LocklessWrites lockless,
         StatementStats replays,
+        FallbackCounts fallbacks,
         Path database,
         long maxRowBytes,
         BooleanSupplier hasWriteSets) {

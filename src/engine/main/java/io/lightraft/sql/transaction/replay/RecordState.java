@@ -8,9 +8,8 @@ package io.lightraft.sql.transaction.replay;
  *      └───────────────────────────────────────────▲
  *
  * WRITE_SET ──► STATEMENTS ──► MIGRATION ──► PINNED
- *   │   │            └─────────────────────────▲ ▲
- *   │   └────────────────────────────────────────┘
- *   └──► ONLY_WRITE
+ *     │             └──────────────────────────▲
+ *     └──► ONLY_WRITE
  * </pre>
  *
  * <p>ROLLBACK TO returns a READ COMMITTED record to the state that it had at the savepoint. The record checks each move, and
@@ -51,7 +50,7 @@ public enum RecordState {
             case SERIALIZABLE_PINNED -> this == SERIALIZABLE || this == SERIALIZABLE_MIGRATION;
             case STATEMENTS, ONLY_WRITE -> this == WRITE_SET;
             case MIGRATION -> this == STATEMENTS;
-            case PINNED -> this == WRITE_SET || this == STATEMENTS || this == MIGRATION;
+            case PINNED -> this == STATEMENTS || this == MIGRATION;
         };
     }
 

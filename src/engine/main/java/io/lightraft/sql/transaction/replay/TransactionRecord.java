@@ -21,9 +21,11 @@ import io.lightraft.sql.text.Isolation;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.SqlTexts;
 import io.lightraft.sql.transaction.capture.Capture;
+import io.lightraft.sql.transaction.capture.CaptureRefusedException;
 import io.lightraft.sql.transaction.connection.TransactionConnection;
 import io.lightraft.sql.transaction.connection.WorkLimit;
 import io.lightraft.sql.transaction.lock.RowLocks;
+import io.lightraft.sql.transaction.report.FallbackCause;
 import io.lightraft.sql.transaction.rewrite.StatementPlanner;
 import io.lightraft.sql.transaction.rewrite.WriteText;
 import io.lightraft.sql.transaction.rowid.TransactionRowids;
@@ -111,6 +113,9 @@ public final class TransactionRecord implements AutoCloseable {
 
     /** Changed only by {@link #move} and {@link #rollBackTo}. */
     private RecordState state;
+
+    /** Why it has last left the state of a write set. */
+    private FallbackCause fallbackCause = FallbackCause.NOT_ONLY_ROWS;
 
     private boolean followsClock;
     private boolean isOneStatement;
@@ -368,7 +373,7 @@ public final class TransactionRecord implements AutoCloseable {
      * @param takenRowids by tables in lower case, rowids that generated ones must pass although they are not reserved
      * @param drawsAtOnce whether the caller can commit a {@link ChangedRows.Draw}
      */
-    public Capture.Outcome capture(
+    public Capture.Captured capture(
             TransactionConnection connection,
             WriteText text,
             RecordedStatement write,
@@ -376,7 +381,7 @@ public final class TransactionRecord implements AutoCloseable {
             BitSet leftOut,
             Map<String, Long> takenRowids,
             boolean drawsAtOnce)
-            throws SQLException, TransactionLost {
+            throws SQLException, TransactionLost, CaptureRefusedException {
         Capture.Context context = new Capture.Context(
                 table -> hasSetting(Setting.IGNORE_CHECK_CONSTRAINTS) // no CHECK would remove a ghost
                         ? Long.MIN_VALUE
@@ -510,12 +515,20 @@ public final class TransactionRecord implements AutoCloseable {
         state = next;
     }
 
-    /** Notes that the write that is added next can't be logged as rows. */
-    public void logStatements() {
+    /** Notes that the write that is added next can't be logged as rows. Only the first cause counts. */
+    public void fallBack(FallbackCause cause, SqlText text) {
         check(locksRows(), "only READ COMMITTED logs rows");
         if (state == RecordState.WRITE_SET) {
             move(RecordState.STATEMENTS);
+            fallbackCause = cause;
+            services.fallbacks().add(cause, text.sql());
         }
+    }
+
+    /** Returns why it logs statements, which it must do. */
+    public FallbackCause fallbackCause() {
+        check(state.logsStatements(), "it has not fallen back");
+        return fallbackCause;
     }
 
     /** Notes that the statement that is added next is DDL. */

@@ -8,7 +8,7 @@ public enum LockReason {
     HEAVY_WRITE("it is a write that is too heavy for one log entry"),
     SCHEMA_CHANGE("a statement changes more than rows, such as the schema"),
     GENERATED_ROWIDS("an INSERT generates rowids that can't be reserved"),
-    UNREPEATABLE_WRITE("a write can't be logged as rows, as one to a TEMP table or an R-tree"),
+    UNREPEATABLE_WRITE("a write can't be logged as rows"),
 
     TOO_MANY_ROWS("it writes too many rows to lock each"),
     SLOW_STATEMENT("a statement is too slow to run beside other transactions"),

@@ -87,11 +87,19 @@ public record TransactionReport(
      */
     public record RowLockTotals(int held, int waiting, LockWaits waits, long deadlocks, long escalations) {}
 
-    /** Why the write lock was taken, and by which statement, without its constants. */
-    public record LockCause(LockReason reason, String explanation, String statement) {
+    /**
+     * Why the write lock was taken, and by which statement, without its constants.
+     *
+     * @param fallback null unless the lock was taken because a write can't be logged as rows
+     */
+    public record LockCause(LockReason reason, @Nullable FallbackCause fallback, String explanation, String statement) {
 
         public static LockCause of(LockReason reason, String statement) {
-            return new LockCause(reason, reason.explanation(), statement);
+            return new LockCause(reason, null, reason.explanation(), statement);
+        }
+
+        public static LockCause of(FallbackCause fallback, String statement) {
+            return new LockCause(fallback.reason(), fallback, fallback.explanation(), statement);
         }
     }
 

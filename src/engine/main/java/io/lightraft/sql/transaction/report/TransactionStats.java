@@ -14,6 +14,7 @@ public final class TransactionStats {
     private final DurationStats lockWaits = new DurationStats();
     private final ConflictCounts conflicts;
     private final LockCounts locks = new LockCounts();
+    private final FallbackCounts fallbacks;
     private final StatementStats replays;
     private final TransactionTime time;
     private volatile @Nullable HeldLock lastHolder;
@@ -22,11 +23,16 @@ public final class TransactionStats {
     public TransactionStats(TransactionTime time, Predicate<String> isInSchema) {
         conflicts = new ConflictCounts(isInSchema);
         replays = new StatementStats(isInSchema);
+        fallbacks = new FallbackCounts(time, isInSchema);
         this.time = time;
     }
 
     public LockCounts locks() {
         return locks;
+    }
+
+    public FallbackCounts fallbacks() {
+        return fallbacks;
     }
 
     /** How long statements of transactions have waited for the write lock, or for its holder to finish. */

@@ -27,6 +27,7 @@ import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.replay.Execution;
 import io.lightraft.sql.transaction.replay.Footprint;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
+import io.lightraft.sql.transaction.report.FallbackCause;
 import io.lightraft.sql.transaction.rewrite.RedefinedTables;
 import io.lightraft.sql.transaction.rewrite.StatementPlanner;
 import io.lightraft.sql.transaction.statement.Outcome.Done;
@@ -173,7 +174,7 @@ public final class Attempt {
                 return answer(read(statement).result());
             }
             return record.locksRows()
-                    ? new StatementWrite(this, statement).run(Finding.NOT_CAPTURED)
+                    ? new StatementWrite(this, statement).run(FallbackCause.OLD_RULES)
                     : runBarrier(statement);
         }
         SqlHead head = text.head();
@@ -246,12 +247,10 @@ public final class Attempt {
     private Outcome writeWithLocks(Statement statement, SqlHead head)
             throws SQLException, TransactionLost, TransactionEndedException {
         StatementWrite asStatement = new StatementWrite(this, statement);
-        if (record.state().logsStatements()
-                || logsEverything()
-                || !head.countsRows()
-                || head.changesSchema()
-                || head.temporary()) {
-            return asStatement.run(Finding.NOT_CAPTURED);
+        if (record.state().logsStatements() || !head.countsRows() || head.changesSchema() || head.temporary()) {
+            return asStatement.run(FallbackCause.NOT_ONLY_ROWS);
+        } else if (logsEverything()) {
+            return asStatement.run(FallbackCause.OLD_RULES);
         }
         Optional<Outcome> alone =
                 record.isOneStatement() && workspace.hasWriteLock() ? asStatement.tryAlone() : Optional.empty();

@@ -13,10 +13,7 @@ public enum Finding {
     NOT_COPYABLE,
     /** It needs a replay for which the budget has no room. */
     REPLAY_TOO_LONG,
-    /** It has row locks, and changes something that can't be logged as rows. */
-    NOT_CAPTURED,
-    /** It writes more rows than may be locked or logged. */
-    TOO_MANY_ROWS,
+
     /** Its {@link Rehearsal} has shown all that a run on the leader would. */
     REHEARSED,
     /** Its {@link Rehearsal} has left a doubt, which only a run can settle. */

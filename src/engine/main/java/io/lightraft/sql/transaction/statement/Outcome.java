@@ -5,6 +5,7 @@ import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.transaction.lock.LockSet;
 import io.lightraft.sql.transaction.lock.LockTable;
 import io.lightraft.sql.transaction.lock.RowLocks;
+import io.lightraft.sql.transaction.report.FallbackCause;
 
 /** What has become of an attempt to run a statement. Unless it has a result, the statement has changed nothing. */
 public sealed interface Outcome {
@@ -30,6 +31,9 @@ public sealed interface Outcome {
 
     /** It can't run where it was attempted. */
     record Unfit(Finding finding) implements Outcome {}
+
+    /** It has to be logged as a statement, which needs the write lock. */
+    record FallsBack(FallbackCause cause) implements Outcome {}
 
     /** It has not run, and would be faster with a lock on its whole table. That is worth only a short wait. */
     record PrefersTable(LockSet table) implements Outcome {}

@@ -9,6 +9,7 @@ import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.LockingClause;
 import io.lightraft.sql.transaction.capture.Capture;
+import io.lightraft.sql.transaction.capture.CaptureRefusedException;
 import io.lightraft.sql.transaction.capture.ChangedRows;
 import io.lightraft.sql.transaction.capture.OwnLocks;
 import io.lightraft.sql.transaction.connection.TransactionConnection;
@@ -21,6 +22,7 @@ import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.replay.Execution;
 import io.lightraft.sql.transaction.replay.OldRules;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
+import io.lightraft.sql.transaction.report.FallbackCause;
 import io.lightraft.sql.transaction.rewrite.WriteText;
 import java.sql.SQLException;
 import java.util.BitSet;
@@ -34,16 +36,6 @@ final class RowWrite {
 
     /** A run that is yet to be kept or undone. */
     private record Trial(Execution run, ChangedRows rows) {}
-
-    /** The statement has to be logged as it is. */
-    private static final class NotCaptured extends Exception {
-        final Capture.Missed why;
-
-        NotCaptured(Capture.Missed why) {
-            super(why.name(), null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
-            this.why = why;
-        }
-    }
 
     private final Attempt attempt;
     private final TransactionRecord record;
@@ -69,9 +61,9 @@ final class RowWrite {
     Outcome run() throws SQLException, TransactionLost, TransactionEndedException {
         try {
             if (record.fillsHeap()) {
-                throw new NotCaptured(Capture.Missed.TOO_LARGE);
+                throw new CaptureRefusedException(FallbackCause.HEAP_SPACE);
             } else if (analysis.access().passesJson()) {
-                throw new NotCaptured(Capture.Missed.UNSUPPORTED); // the hooks include a trigger
+                throw new CaptureRefusedException(FallbackCause.NESTED_JSON); // the hooks include a trigger
             }
             WriteText text = attempt.planner().write(statement.sql());
             Trial trial = tryWithFewSteps(text);
@@ -80,16 +72,15 @@ final class RowWrite {
                 trial = tryWithFewSteps(text);
             }
             return finish(trial);
-        } catch (NotCaptured e) {
+        } catch (CaptureRefusedException e) {
             undo();
-            return new StatementWrite(attempt, statement)
-                    .run(e.why == Capture.Missed.TOO_LARGE ? Finding.TOO_MANY_ROWS : Finding.NOT_CAPTURED);
+            return new StatementWrite(attempt, statement).run(e.why());
         }
     }
 
     /** First tries it without the earlier rows of tables that it doesn't search. That stands if it shares no key with them. */
     private Trial tryWithFewSteps(WriteText text)
-            throws SQLException, TransactionLost, TransactionEndedException, NotCaptured {
+            throws SQLException, TransactionLost, TransactionEndedException, CaptureRefusedException {
         WriteAccess access =
                 attempt.request.text().lock() == LockingClause.Lock.NONE ? analysis.access() : WriteAccess.UNKNOWN;
         BitSet needed = workspace.hasAllSteps() ? new BitSet() : record.steps().neededFor(access.used());
@@ -139,15 +130,13 @@ final class RowWrite {
     }
 
     private Trial capture(TransactionConnection connection, WriteText text, BitSet leftOut)
-            throws SQLException, TransactionLost, NotCaptured {
+            throws SQLException, TransactionLost, CaptureRefusedException {
         RecordedStatement write = attempt.now(statement);
         workspace.beginTrial();
         boolean drawsAtOnce = attempt.request.isInteractive() && !workspace.hasWriteLock() && !record.needsOldForm();
-        Capture.Outcome outcome =
+        Capture.Captured captured =
                 record.capture(connection, text, write, analysis.writes(), leftOut, takenRowids, drawsAtOnce);
-        if (!(outcome instanceof Capture.Captured captured)) {
-            throw new NotCaptured((Capture.Missed) outcome);
-        }
+
         return new Trial(
                 new Execution(connection, write, record.sessionCounts(), captured.result(), connection.counts(), 0, 0),
                 captured.rows());
@@ -158,7 +147,7 @@ final class RowWrite {
         record.writeSet().dropPendingAfter(rowsMark);
     }
 
-    private Outcome finish(Trial trial) throws SQLException, TransactionEndedException, NotCaptured {
+    private Outcome finish(Trial trial) throws SQLException, TransactionEndedException, CaptureRefusedException {
         Execution run = trial.run;
         ChangedRows rows = trial.rows;
         if (rows.isEmpty()) {
@@ -173,7 +162,7 @@ final class RowWrite {
         RowChanges changes = record.writeSet().pending(rows.tables(), attempt.answerForLog(run));
         TransactionConnection connection = run.connection();
         if (record.needsOldForm() && !new OldRules(connection).canLog(record, changes, attempt.keepsResults())) {
-            throw new NotCaptured(Capture.Missed.UNSUPPORTED);
+            throw new CaptureRefusedException(FallbackCause.OLD_RULES);
         }
         Optional<Outcome> blocked = lock(rows);
         if (blocked.isPresent()) {

@@ -13,6 +13,8 @@ import io.lightraft.sql.transaction.lock.LockSet;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.replay.Execution;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
+import io.lightraft.sql.transaction.report.FallbackCause;
+import io.lightraft.sql.transaction.report.LockReason;
 import java.sql.SQLException;
 import java.util.Optional;
 
@@ -24,17 +26,18 @@ record StatementWrite(Attempt attempt, Statement statement) {
 
     private static final Statement RESET_CHANGES = Statement.of("DELETE FROM temp._lightraft_rowid WHERE 0");
 
-    /** @param withoutLock says why it needs the write lock */
-    Outcome run(Finding withoutLock) throws SQLException, TransactionLost, TransactionEndedException {
+    /** @param cause counts only if its transaction has not fallen back yet */
+    Outcome run(FallbackCause cause) throws SQLException, TransactionLost, TransactionEndedException {
         if (!attempt.workspace.hasWriteLock()) {
-            return new Outcome.Unfit(withoutLock);
+            return new Outcome.FallsBack(cause);
         }
         TransactionRecord record = attempt.record;
         TransactionConnection connection = attempt.workspace.any();
-        if (withoutLock == Finding.TOO_MANY_ROWS) {
+        if (cause.reason() == LockReason.TOO_MANY_ROWS) {
             record.services().locks().countEscalation();
         }
         if (record.fillsHeap()) {
+            record.fallBack(cause, attempt.request.text());
             record.pinForGood();
         }
         LockSet tables = locksOf(connection, LockMode.UNKNOWN_ROWS, LockMode.READ_ROWS);
@@ -42,7 +45,7 @@ record StatementWrite(Attempt attempt, Statement statement) {
             tables = LockSet.ofTables(tables.tables(), LockMode.REMAINING_ROWS);
         }
         if (head().countsRows()) {
-            record.logStatements(); // now, so that it is not captured in vain again after a wait
+            record.fallBack(cause, attempt.request.text()); // now, so that it is not captured in vain after a wait
         }
         Optional<Outcome> blocked = attempt.locks.acquire(tables);
         if (blocked.isPresent()) {
@@ -53,10 +56,11 @@ record StatementWrite(Attempt attempt, Statement statement) {
         if (head().changesSchema()) {
             record.willChangeSchema(connection);
         }
-        return runLocked(connection, tables);
+        return runLocked(connection, tables, cause);
     }
 
-    private Outcome runLocked(TransactionConnection connection, LockSet tables) throws SQLException, TransactionLost {
+    private Outcome runLocked(TransactionConnection connection, LockSet tables, FallbackCause cause)
+            throws SQLException, TransactionLost {
         TransactionRecord record = attempt.record;
         long schemaVersion = head().countsRows() ? 0 : connection.schemaVersion();
         Execution run = attempt.write(connection, statement);
@@ -67,7 +71,7 @@ record StatementWrite(Attempt attempt, Statement statement) {
             attempt.workspace.undoTrial();
             return attempt.answer(run.result());
         }
-        record.logStatements();
+        record.fallBack(cause, attempt.request.text());
         record.addLockedTables(tables.tables());
         if (!head().countsRows() && connection.schemaVersion() != schemaVersion) {
             record.changeDefinitions();

@@ -17,7 +17,7 @@ class RecordStateTests {
                         "SERIALIZABLE: SERIALIZABLE_MIGRATION SERIALIZABLE_PINNED",
                         "SERIALIZABLE_MIGRATION: SERIALIZABLE_PINNED",
                         "SERIALIZABLE_PINNED: ",
-                        "WRITE_SET: STATEMENTS PINNED ONLY_WRITE",
+                        "WRITE_SET: STATEMENTS ONLY_WRITE",
                         "STATEMENTS: MIGRATION PINNED",
                         "MIGRATION: PINNED",
                         "PINNED: ",
