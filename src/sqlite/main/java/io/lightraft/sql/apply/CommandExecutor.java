@@ -101,7 +101,7 @@ public final class CommandExecutor implements AutoCloseable {
         reach = new ReachLimits(writer, counts, feed);
         overlays = new SchemaOverlays(writer, counts, feed);
         privateSchema = new PrivateSchema(writer, runner.currentSchema(), statements -> counts.hide(statements::close));
-        rows = new RowApplier(writer, privateSchema, feed);
+        rows = new RowApplier(writer, privateSchema, feed, rules, applies);
     }
 
     public PrivateSchema privateSchema() {

@@ -296,4 +296,9 @@ public record Rules(int version) {
     public boolean fixesAlterDialect() {
         return areAtLeast(10);
     }
+
+    /** Whether a write set breaks a foreign key only if it adds an orphan. Before, some old orphans refused it too. */
+    public boolean ignoresOldOrphans() {
+        return areAtLeast(10);
+    }
 }

@@ -100,6 +100,10 @@ public final class PrivateSchema {
         hooks = Optional.of(added);
     }
 
+    Interlude interlude() {
+        return interlude;
+    }
+
     public boolean hasHooks() {
         return hooks.isPresent();
     }

@@ -2,6 +2,7 @@ package io.lightraft.sql.rows;
 
 import io.lightraft.sql.command.Command.Transaction.Premise;
 import io.lightraft.sql.command.RowChanges;
+import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.feed.ChangeRecorder;
@@ -59,6 +60,8 @@ public final class RowApplier implements AutoCloseable {
     private final PrivateSchema schema;
     private final ChangeRecorder feed;
     private final RawStatements statements;
+    private final Rules rules;
+    private final boolean commits;
 
     private BooleanSupplier isStopped = () -> false;
 
@@ -72,7 +75,10 @@ public final class RowApplier implements AutoCloseable {
     /** Present once the transaction's rows have had a foreign key. */
     private Optional<ForeignKeyCheck> foreignKeys = Optional.empty();
 
-    public RowApplier(WriteConnection writer, PrivateSchema schema, ChangeRecorder feed) {
+    /** @param commits whether the connection's writes are committed */
+    public RowApplier(WriteConnection writer, PrivateSchema schema, ChangeRecorder feed, Rules rules, boolean commits) {
+        this.rules = rules;
+        this.commits = commits;
         this.writer = writer;
         this.schema = schema;
         this.feed = feed;
@@ -301,7 +307,12 @@ public final class RowApplier implements AutoCloseable {
 
     private ForeignKeyCheck foreignKeys() {
         if (foreignKeys.isEmpty()) {
-            foreignKeys = Optional.of(new ForeignKeyCheck(writer));
+            foreignKeys = Optional.of(
+                    rules.ignoresOldOrphans()
+                            ? new NewOrphanCheck(
+                                    writer,
+                                    new NewOrphanCheck.Setup(commits, premise != Premise.SAME_ROWS, schema.interlude()))
+                            : new AnyOrphanCheck(writer));
         }
         return foreignKeys.get();
     }
