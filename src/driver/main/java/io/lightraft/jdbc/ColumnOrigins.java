@@ -6,6 +6,7 @@ import io.lightraft.jdbc.syntax.Dialect;
 import io.lightraft.jdbc.syntax.Expression.Reference;
 import io.lightraft.jdbc.syntax.Syntax.Item;
 import io.lightraft.jdbc.syntax.SyntaxTree;
+import io.lightraft.jdbc.value.CompatibilityMode;
 import io.lightraft.jdbc.value.DeclaredType;
 import java.sql.SQLException;
 import java.util.List;
@@ -27,8 +28,10 @@ final class ColumnOrigins {
     private final DriverSession session;
     private final GeneratedKeys.Tables tables;
     private final ResultTypes resultTypes;
+    private final CompatibilityMode mode;
 
-    ColumnOrigins(DriverSession session, GeneratedKeys.Tables tables, ResultTypes resultTypes) {
+    ColumnOrigins(DriverSession session, GeneratedKeys.Tables tables, ResultTypes resultTypes, CompatibilityMode mode) {
+        this.mode = mode;
         this.resultTypes = resultTypes;
         this.session = session;
         this.tables = tables;
@@ -38,6 +41,11 @@ final class ColumnOrigins {
     Origin of(String query, String written, List<@Nullable Object> values) {
         return new Origin() {
             private @Nullable List<DeclaredType> types;
+
+            @Override
+            public CompatibilityMode mode() {
+                return mode;
+            }
 
             @Override
             public String table(int column) {

@@ -5,6 +5,7 @@ import io.lightraft.jdbc.hrana.ErrorCause;
 import io.lightraft.jdbc.hrana.NodeException;
 import io.lightraft.jdbc.hrana.RefusedException;
 import io.lightraft.jdbc.hrana.ServerError;
+import io.lightraft.jdbc.postgres.Failures;
 import java.io.IOException;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
@@ -17,6 +18,7 @@ import java.sql.SQLTimeoutException;
 import java.sql.SQLTransactionRollbackException;
 import java.sql.SQLTransientConnectionException;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,7 +69,9 @@ final class Errors {
 
     /** Whether SQLite lacks a statement's syntax or one of its functions. */
     static boolean isUnknownSql(SQLException e) {
-        return isSyntaxError(e) || String.valueOf(e.getMessage()).contains("no such function");
+        String message = String.valueOf(e.getMessage());
+        return isSyntaxError(e)
+                || Stream.of("no such function", "unrecognized token").anyMatch(message::contains);
     }
 
     /** Whether a node has refused a statement because it was rewritten for another schema. */
@@ -127,7 +131,7 @@ final class Errors {
                 new SQLInvalidAuthorizationSpecException(message, SqlStates.INVALID_AUTHORIZATION);
             case ServerError.UNSUPPORTED -> new SQLFeatureNotSupportedException(message, SqlStates.NOT_SUPPORTED);
             case "FORBIDDEN" -> new SQLException(message, SqlStates.INSUFFICIENT_PRIVILEGE);
-            default -> invalidSql(message, code);
+            default -> Failures.raisedIn(message, code).orElseGet(() -> invalidSql(message, code));
         };
     }
 

@@ -5,6 +5,7 @@ import io.lightraft.jdbc.keys.TableKey;
 import io.lightraft.jdbc.syntax.SqlScanner;
 import io.lightraft.jdbc.text.Insert;
 import io.lightraft.jdbc.text.ParsedSql;
+import io.lightraft.jdbc.text.SqlKind;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
@@ -40,7 +41,7 @@ final class GeneratedKeys {
     /**
      * A statement that has run.
      *
-     * @param returnedKeys whether its rows come from a RETURNING clause that {@link #addTo} has added
+     * @param returnedKeys whether its rows are the keys
      */
     record Executed(ParsedSql sql, boolean returnedKeys, Outcome outcome) {}
 
@@ -89,6 +90,19 @@ final class GeneratedKeys {
             return Optional.empty();
         }
         return Optional.of(sql.text().substring(0, insert.end()) + " RETURNING " + String.join(", ", keys));
+    }
+
+    /** Returns a write whose own RETURNING gives its keys, as with PostgreSQL's driver. Its rows stay readable too. */
+    Executed withOwnReturning(Executed ran) {
+        Outcome outcome = ran.outcome;
+        Rows rows = outcome.rows();
+        if (!wanted || rows == null || ran.returnedKeys || ran.sql.kind() != SqlKind.WRITE) {
+            return ran;
+        }
+        return new Executed(
+                ran.sql,
+                true,
+                new Outcome(new Rows(rows.columns(), rows.buffered()), outcome.changedRows(), outcome.insertedRowid()));
     }
 
     /** Returns the items of the RETURNING clause. */

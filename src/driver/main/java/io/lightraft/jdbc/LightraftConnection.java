@@ -20,10 +20,12 @@ import io.lightraft.jdbc.text.Escapes;
 import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.url.ConnectionUrl;
 import io.lightraft.jdbc.url.Property;
+import io.lightraft.jdbc.value.CompatibilityMode;
 import io.lightraft.jdbc.value.DateTimes;
 import io.lightraft.jdbc.value.DeclaredType;
 import io.lightraft.jdbc.value.TimeZoneSource;
 import io.lightraft.jdbc.value.TypeMode;
+import java.sql.Array;
 import java.sql.ClientInfoStatus;
 import java.sql.DatabaseMetaData;
 import java.sql.PreparedStatement;
@@ -70,7 +72,8 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
         this.isolation = defaultIsolation();
         this.session = new DriverSession(url);
         this.sequences = SequenceTables.of(url.cluster().hosts());
-        this.origins = new ColumnOrigins(session, table -> keyOf(table, session.call(0)), this::resultTypes);
+        this.origins = new ColumnOrigins(
+                session, table -> keyOf(table, session.call(0)), this::resultTypes, url.compatibility());
         this.dateTimes = new DateTimes(url.zone(), url.writesMillis());
         TypeMode types = url.get(Property.TYPES).equals("declared") ? TypeMode.DECLARED : TypeMode.SQLITE;
         this.forms = new ColumnForms(types, session.tableKeys, dateTimes);
@@ -79,7 +82,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
                         session.tableKeys,
                         dateTimes,
                         url.isOn(Property.CASE_SENSITIVE_LIKE),
-                        new SessionVariables(url.zone(), session.transaction::number)))
+                        new SessionVariables(url.zone(), url.isOn(Property.FOREIGN_KEYS), session.transaction::number)))
                 : Optional.empty();
     }
 
@@ -136,7 +139,12 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
         return compatibility.isPresent()
                 ? compatibility
                         .get()
-                        .rewrite(sql, number -> arguments.get(number - 1).given(), query)
+                        .rewrite(
+                                sql,
+                                number -> number > arguments.size()
+                                        ? null
+                                        : arguments.get(number - 1).given(),
+                                query)
                 : new Compatibility.Translated(sql);
     }
 
@@ -161,6 +169,14 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
         if (session.isClosed()) {
             throw Errors.connectionClosed();
         }
+    }
+
+    @Override
+    public Array createArrayOf(String type, Object[] elements) throws SQLException {
+        checkOpen();
+        return compatibility.isPresent()
+                ? SqlArray.copyOf(elements, Compatibility.typeNamed(type), dateTimes)
+                : super.createArrayOf(type, elements);
     }
 
     @Override
@@ -359,6 +375,11 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     public boolean isReadOnly() throws SQLException {
         checkOpen();
         return session.isReadOnly();
+    }
+
+    @Override
+    public CompatibilityMode compatibilityMode() {
+        return url.compatibility();
     }
 
     @Override

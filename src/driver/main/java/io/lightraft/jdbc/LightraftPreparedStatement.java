@@ -177,7 +177,11 @@ final class LightraftPreparedStatement extends LightraftStatement implements Pre
     private void set(int parameter, @Nullable Object value, @Nullable Calendar calendar) throws SQLException {
         checkOpen();
         parameters.checkIndex(parameter);
-        arguments[parameter - 1] = Argument.of(value, connection.dateTimes(), calendar);
+        Object given = value != null && connection.compatibility.isPresent() && SqlArray.isArray(value)
+                ? SqlArray.copyOf(value, DeclaredType.of(null), connection.dateTimes())
+                        .json()
+                : value;
+        arguments[parameter - 1] = Argument.of(given, connection.dateTimes(), calendar);
     }
 
     @Override
@@ -221,7 +225,10 @@ final class LightraftPreparedStatement extends LightraftStatement implements Pre
 
     @Override
     public void setArray(int parameter, @Nullable Array value) throws SQLException {
-        throw Unsupported.because("Parameters of type Array are not supported by SQLite.");
+        if (connection.compatibility.isEmpty()) {
+            throw Unsupported.because("Parameters of type Array are not supported by SQLite.");
+        }
+        set(parameter, value);
     }
 
     @Override

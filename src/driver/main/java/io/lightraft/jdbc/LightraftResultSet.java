@@ -21,6 +21,7 @@ import java.math.RoundingMode;
 import java.net.MalformedURLException;
 import java.net.URI;
 import java.net.URL;
+import java.sql.Array;
 import java.sql.Blob;
 import java.sql.Clob;
 import java.sql.Date;
@@ -160,12 +161,39 @@ final class LightraftResultSet extends NavigableResultSet implements SelfWrapper
     @Override
     public @Nullable String getString(int column) throws SQLException {
         Object value = value(column);
-        if (value instanceof Double && declaredType(column).isDecimal()) {
+        if (hasDeclaredScale(value, column)) {
+            return declaredType(column).decimal(Objects.requireNonNull(value)).toPlainString();
+        } else if (value instanceof String text
+                && text.startsWith("[")
+                && computedType(column).isArray()) {
+            return String.valueOf(getArray(column));
+        } else if (value instanceof Double && declaredType(column).isDecimal()) {
             return Values.shortestText(value);
         } else if (value != null && isComputedDecimal(value, column)) {
             return computedType(column).decimal(value).toPlainString();
         }
         return value == null ? null : Values.text(value);
+    }
+
+    private boolean hasDeclaredScale(@Nullable Object value, int column) {
+        return origin.mode().isPostgresql()
+                && value instanceof Number number
+                && Double.isFinite(number.doubleValue())
+                && declaredType(column).hasScale();
+    }
+
+    @Override
+    public @Nullable Array getArray(int column) throws SQLException {
+        if (!origin.mode().isPostgresql()) {
+            return super.getArray(column);
+        }
+        Object value = value(column);
+        return value == null
+                ? null
+                : SqlArray.parse(
+                        value,
+                        origin.computedType(column, rows.columns().size()).element(),
+                        moments);
     }
 
     @Override
@@ -356,7 +384,11 @@ final class LightraftResultSet extends NavigableResultSet implements SelfWrapper
     @Override
     public @Nullable Object getObject(int column) throws SQLException {
         Object value = value(column);
-        return value == null ? null : Conversions.byType(inferredType(column), value, moments);
+        if (value == null) {
+            return null;
+        }
+        DeclaredType type = inferredType(column);
+        return type.isArray() ? getArray(column) : Conversions.byType(type, value, moments);
     }
 
     @Override
@@ -369,7 +401,11 @@ final class LightraftResultSet extends NavigableResultSet implements SelfWrapper
 
     @Override
     public <T> @Nullable T getObject(int column, @Nullable Class<T> type) throws SQLException {
-        if (type == null || !Conversions.isKnown(type)) {
+        if (type != null
+                && origin.mode().isPostgresql()
+                && (type == Array.class || Object[].class.isAssignableFrom(type))) {
+            return type.cast(type == Array.class ? getArray(column) : elements(column, type.getComponentType()));
+        } else if (type == null || !Conversions.isKnown(type)) {
             throw new SQLException(
                     "Cannot convert the column value to " + (type == null ? "null" : type.getName())
                             + ". Read it as a String and convert it yourself.",
@@ -380,10 +416,17 @@ final class LightraftResultSet extends NavigableResultSet implements SelfWrapper
             return type.cast(getDouble(column));
         } else if (type == String.class
                 && value(column) instanceof Number
-                && computedType(column).hasScale()) {
+                && (computedType(column).hasScale() || hasDeclaredScale(value(column), column))) {
             return type.cast(getString(column));
         }
         return type.cast(type == Object.class ? getObject(column) : Conversions.to(type, value(column), moments));
+    }
+
+    private @Nullable Object elements(int column, Class<?> wanted) throws SQLException {
+        Object value = value(column);
+        return value == null
+                ? null
+                : SqlArray.parse(value, DeclaredType.of(null), moments).toArray(wanted);
     }
 
     @Override

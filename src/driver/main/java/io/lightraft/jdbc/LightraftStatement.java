@@ -113,7 +113,7 @@ class LightraftStatement extends PlainStatement {
 
     private boolean runOne(BoundStatement statement) throws SQLException {
         Executed ran = startExecution().runOne(statement, fetchSize > 0 ? fetchSize : USUAL_ROWS);
-        executed = List.of(ran);
+        executed = List.of(forKeys(ran));
         changedRows = ran.outcome().changedRows();
         Rows rows = ran.outcome().rows();
         if (rows == null || ran.returnedKeys()) {
@@ -122,6 +122,10 @@ class LightraftStatement extends PlainStatement {
         }
         result = resultSet(rows, origin(ran.sql().text(), statement));
         return true;
+    }
+
+    private Executed forKeys(Executed ran) {
+        return connection.compatibility.isPresent() ? keysWanted.withOwnReturning(ran) : ran;
     }
 
     /** Returns where the columns of a statement come from, which was sent with this text. */
@@ -288,7 +292,8 @@ class LightraftStatement extends PlainStatement {
         List<BoundStatement> given = List.copyOf(batch);
         batch.clear();
         try {
-            executed = startExecution().runBatch(given);
+            executed =
+                    startExecution().runBatch(given).stream().map(this::forKeys).toList();
         } finally {
             running = null;
         }

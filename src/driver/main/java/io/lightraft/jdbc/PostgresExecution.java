@@ -44,10 +44,12 @@ final class PostgresExecution implements Runner {
     @Override
     public Executed runOne(BoundStatement statement, int rows) throws SQLException {
         ParsedSql sql = statement.parsed();
-        if (sql.firstWord().equals("BEGIN") && session.transaction.isOpen()) { // PostgreSQL only warns
+        if (sql.firstWord().equals("BEGIN")
+                ? session.transaction.isOpen()
+                : endsNothing(sql)) { // PostgreSQL only warns
             return new Executed(sql, false, NOTHING);
         }
-        limit(1);
+        applySettings(1);
         return switch (compatibility.handling(sql)) {
             case SENT -> noted(sqlite.runOne(rewritten(statement), rows));
             case USES_SEQUENCES -> noted(drawAndSend(rewritten(statement)));
@@ -57,10 +59,15 @@ final class PostgresExecution implements Runner {
         };
     }
 
-    /** Applies the connection's timeouts to the statements that are sent next. */
-    private void limit(int statements) {
+    private boolean endsNothing(ParsedSql sql) {
+        return sql.kind() == SqlKind.CONTROL && !sql.firstWord().equals("BEGIN") && steps.isAutoCommitting();
+    }
+
+    /** Applies the connection's settings to the statements that are sent next. */
+    private void applySettings(int statements) throws SQLException {
         SessionVariables variables = compatibility.variables;
         call.limit(Deadline.in(variables.statementTimeoutMillis() * statements), variables.lockTimeoutMillis());
+        variables.switchForeignKeys(steps, session.transaction.isOpen());
     }
 
     private Executed set(ParsedSql sql) throws SQLException {
@@ -124,7 +131,8 @@ final class PostgresExecution implements Runner {
             throws SQLException {
         List<BoundStatement> waiting = new ArrayList<>();
         for (BoundStatement statement : statements) {
-            if (Compatibility.mayStandAlone(statement.parsed())) {
+            if (Compatibility.mayStandAlone(statement.parsed())
+                    || (endsNothing(statement.parsed()) && waiting.stream().noneMatch(PostgresExecution::mayBegin))) {
                 runWaiting(waiting, together, executed);
                 executed.add(runOne(statement, Rows.ALL));
             } else {
@@ -134,10 +142,14 @@ final class PostgresExecution implements Runner {
         runWaiting(waiting, together, executed);
     }
 
+    private static boolean mayBegin(BoundStatement statement) {
+        return statement.kind() == SqlKind.CONTROL || statement.kind() == SqlKind.SAVEPOINT;
+    }
+
     private void runWaiting(List<BoundStatement> waiting, Together together, List<Executed> executed)
             throws SQLException {
         if (!waiting.isEmpty()) {
-            limit(waiting.size());
+            applySettings(waiting.size());
             together.run(List.copyOf(waiting)).forEach(one -> executed.add(noted(one)));
             waiting.clear();
         }

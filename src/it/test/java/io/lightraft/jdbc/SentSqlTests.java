@@ -41,7 +41,8 @@ class SentSqlTests {
     private static final Pattern REQUEST = Pattern.compile("\\{\"baton\":.*?]}}(?=POST |\\z)", Pattern.DOTALL);
 
     /** Whether the driver looks up a table depends on its cache. */
-    private static final Pattern LOOKUP = Pattern.compile("(?s).*(pragma_|sqlite_schema|sqlite_temp_schema).*");
+    private static final Pattern LOOKUP =
+            Pattern.compile("(?s).*(pragma_|sqlite_schema|sqlite_temp_schema|DISTINCT typeof).*");
 
     private final StringBuilder record = new StringBuilder();
     private final ByteArrayOutputStream requests = new ByteArrayOutputStream();

@@ -1,6 +1,8 @@
 package io.lightraft.embedded;
 
+import io.lightraft.jdbc.spring.Leftovers;
 import io.lightraft.jdbc.spring.SqliteDefaults;
+import io.lightraft.jdbc.value.CompatibilityMode;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,6 +63,10 @@ public class LightraftAutoConfiguration {
                 environment
                         .getPropertySources()
                         .addLast(new MapPropertySource("lightraft", SqliteDefaults.of(environment)));
+                if (CompatibilityMode.of(environment.getProperty("lightraft.jdbc.compatibility", ""))
+                        .isPostgresql()) {
+                    Leftovers.resolveVendor(environment);
+                }
             }
         };
     }

@@ -21,10 +21,11 @@ public final class DialectContributor implements ServiceContributor {
     @Override
     public void contribute(StandardServiceRegistryBuilder registry) {
         registry.addInitiator(new Initiator());
+        registry.addInitiator(new NamedDialects());
     }
 
     /** Earlier releases lack methods that the dialect calls. They get the community dialect, if it is there. */
-    private static boolean isSupported(String version) {
+    static boolean isSupported(String version) {
         return !version.matches("6\\.[0-5]\\..*");
     }
 

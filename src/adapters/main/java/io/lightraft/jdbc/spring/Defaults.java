@@ -1,9 +1,12 @@
 package io.lightraft.jdbc.spring;
 
+import io.lightraft.jdbc.value.CompatibilityMode;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.MapPropertySource;
@@ -19,6 +22,8 @@ final class Defaults {
     private static final String URL = ".url";
     private static final String MAIN = "spring.datasource";
 
+    private static final Pattern COMPATIBILITY = Pattern.compile("(?i)[?&]compatibility=([^&]*)");
+
     private Defaults() {}
 
     static void addTo(ConfigurableEnvironment environment) {
@@ -26,6 +31,7 @@ final class Defaults {
         for (String prefix : dataSources(environment)) {
             if (url(environment, prefix + URL).startsWith("jdbc:lightraft:")) {
                 drivers.put(prefix + ".driver-class-name", "io.lightraft.jdbc.Driver");
+                Leftovers.replaceDriver(environment, prefix);
             }
         }
         MutablePropertySources sources = environment.getPropertySources();
@@ -33,6 +39,20 @@ final class Defaults {
         if (drivers.containsKey(MAIN + ".driver-class-name")) {
             sources.addLast(new MapPropertySource("lightraft-sqlite", SqliteDefaults.of(environment)));
         }
+        String ofFlyway = url(environment, "spring.flyway" + URL).isEmpty() ? MAIN : "spring.flyway";
+        if (drivers.containsKey(ofFlyway + ".driver-class-name")
+                && compatibility(environment, ofFlyway).isPostgresql()) {
+            Leftovers.resolveVendor(environment);
+        }
+    }
+
+    private static CompatibilityMode compatibility(ConfigurableEnvironment environment, String prefix) {
+        Matcher value = COMPATIBILITY.matcher(environment.resolvePlaceholders(url(environment, prefix + URL)));
+        return CompatibilityMode.of(
+                value.find()
+                        ? value.group(1)
+                        : environment.resolvePlaceholders(
+                                "${" + prefix + ".hikari.data-source-properties.compatibility:}"));
     }
 
     /**

@@ -5,6 +5,7 @@ import java.sql.Timestamp;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.util.List;
 import org.springframework.core.convert.converter.Converter;
@@ -31,7 +32,8 @@ final class LocalTimes {
                 new WriteTime(),
                 new ReadDateTime(zone),
                 new ReadDate(new ReadDateTime(zone)),
-                new ReadTime(new ReadDateTime(zone)));
+                new ReadTime(new ReadDateTime(zone)),
+                new ReadOffsetDateTime(zone));
     }
 
     @WritingConverter
@@ -71,6 +73,15 @@ final class LocalTimes {
         @Override
         public LocalTime convert(Timestamp moment) {
             return dateTime.convert(moment).toLocalTime();
+        }
+    }
+
+    /** Spring Data has this converter only in its dialects for other databases. */
+    @ReadingConverter
+    private record ReadOffsetDateTime(ZoneId zone) implements Converter<Timestamp, OffsetDateTime> {
+        @Override
+        public OffsetDateTime convert(Timestamp moment) {
+            return moment.toInstant().atZone(zone).toOffsetDateTime();
         }
     }
 }

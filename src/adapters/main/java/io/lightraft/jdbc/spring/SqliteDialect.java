@@ -1,6 +1,8 @@
 package io.lightraft.jdbc.spring;
 
 import io.lightraft.jdbc.value.TimeZoneSource;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.ZoneId;
 import java.util.Collection;
 import java.util.Optional;
@@ -13,9 +15,10 @@ import org.springframework.data.relational.core.dialect.LockClause;
 import org.springframework.data.relational.core.sql.LockOptions;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcOperations;
+import org.springframework.util.ClassUtils;
 
 /** The SQLite dialect for Spring Data JDBC. */
-public final class SqliteDialect extends AbstractDialect implements JdbcDialect {
+public class SqliteDialect extends AbstractDialect implements JdbcDialect {
 
     /** SQLite's LIMIT clause. OFFSET needs a LIMIT before it, and -1 means no limit. */
     private static final LimitClause LIMIT = new LimitClause() {
@@ -55,17 +58,20 @@ public final class SqliteDialect extends AbstractDialect implements JdbcDialect 
 
     private final ZoneId zone;
 
-    private SqliteDialect(ZoneId zone) {
-        this.zone = zone;
+    SqliteDialect(Connection connection) throws SQLException {
+        zone = connection.unwrap(TimeZoneSource.class).zone();
     }
 
     /** Returns this dialect if the connection is from this driver, and empty for other databases and drivers. */
     static Optional<Dialect> of(JdbcOperations operations) {
-        return operations.execute((ConnectionCallback<Optional<Dialect>>)
-                connection -> connection.isWrapperFor(TimeZoneSource.class)
-                        ? Optional.of(new SqliteDialect(
-                                connection.unwrap(TimeZoneSource.class).zone()))
-                        : Optional.empty());
+        return operations.execute((ConnectionCallback<Optional<Dialect>>) connection ->
+                connection.isWrapperFor(TimeZoneSource.class) ? Optional.of(of(connection)) : Optional.empty());
+    }
+
+    private static SqliteDialect of(Connection connection) throws SQLException {
+        return ClassUtils.isPresent(UpsertingDialect.NEEDED_CLASS, Dialect.class.getClassLoader())
+                ? new UpsertingDialect(connection)
+                : new SqliteDialect(connection);
     }
 
     @Override

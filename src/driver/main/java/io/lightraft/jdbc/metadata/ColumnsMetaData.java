@@ -2,6 +2,7 @@ package io.lightraft.jdbc.metadata;
 
 import io.lightraft.jdbc.base.SelfWrapper;
 import io.lightraft.jdbc.hrana.Column;
+import io.lightraft.jdbc.value.CompatibilityMode;
 import io.lightraft.jdbc.value.Conversions;
 import io.lightraft.jdbc.value.DateTimes;
 import io.lightraft.jdbc.value.DeclaredType;
@@ -24,6 +25,10 @@ public final class ColumnsMetaData implements ResultSetMetaData, SelfWrapper {
     /** Asks a node which tables the columns come from, since results don't include that. */
     public interface Origin {
         Origin UNKNOWN = new Origin() {};
+
+        default CompatibilityMode mode() {
+            return CompatibilityMode.SQLITE;
+        }
 
         /** Returns "" for an expression. */
         default String table(int column) {
@@ -139,6 +144,9 @@ public final class ColumnsMetaData implements ResultSetMetaData, SelfWrapper {
     @Override
     public String getColumnClassName(int column) throws SQLException {
         DeclaredType type = declared(column);
+        if (type.isArray()) {
+            return "java.sql.Array";
+        }
         Object value = Conversions.byType(type, sample.value(column), dateTimes);
         if (value != null) {
             return value.getClass().getName();

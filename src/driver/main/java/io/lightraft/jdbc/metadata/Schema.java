@@ -1,6 +1,7 @@
 package io.lightraft.jdbc.metadata;
 
 import io.lightraft.jdbc.hrana.Column;
+import io.lightraft.jdbc.value.CompatibilityMode;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -30,4 +31,6 @@ public interface Schema {
 
     /** The isolation level of a new connection, as JDBC numbers it. */
     int defaultIsolation();
+
+    CompatibilityMode compatibilityMode();
 }

@@ -188,6 +188,9 @@ public final class SchemaMetaData extends EmptyAnswers implements SelfWrapper {
                 : Arrays.stream(types)
                         .map(type -> type.toUpperCase(Locale.ROOT))
                         .toList();
+        // Spring's SimpleJdbcInsert looks for the schema that it has asked for.
+        String schemaName =
+                schema.compatibilityMode().isPostgresql() && "public".equalsIgnoreCase(schemaPattern) ? "public" : null;
         for (@Nullable Object[] table : schema.query("""
                 SELECT name, CASE WHEN name LIKE 'sqlite\\_%' ESCAPE '\\' THEN 'SYSTEM TABLE' ELSE upper(type) END AS kind
                 FROM (SELECT name, type FROM sqlite_schema UNION ALL SELECT 'sqlite_schema', 'table')
@@ -196,7 +199,7 @@ public final class SchemaMetaData extends EmptyAnswers implements SelfWrapper {
             Object name = table[0];
             String type = String.valueOf(table[1]);
             if (types == null || wanted.contains(type)) {
-                rows.add(new @Nullable Object[] {null, null, name, type, null, null, null, null, null, null});
+                rows.add(new @Nullable Object[] {null, schemaName, name, type, null, null, null, null, null, null});
             }
         }
         return schema.result(

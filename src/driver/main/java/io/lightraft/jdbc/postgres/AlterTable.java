@@ -289,7 +289,8 @@ final class AlterTable {
                 Dependents.checkCascades(cascades, "a foreign key of " + child, dropped);
                 if (hasTwin) {
                     throw new Refusal(
-                            dropped, "Another key has the same columns. Drop the foreign keys by their names.");
+                            "Dropping " + dropped + " with CASCADE",
+                            "Another key has the same columns. Drop the foreign keys by their names.");
                 } else if (isOwn) {
                     change().byCopy();
                 } else {
@@ -437,7 +438,10 @@ final class AlterTable {
         boolean staysRowid = edit.table.isRowid(column) && type.is(Kind.INTEGER); // which has 64 bits
         if (!staysRowid) {
             edit.stopGenerating(column);
-            String value = column.defaultValue();
+            Value old = new Value(column.defaultValue(), oldType);
+            boolean isComputedTime =
+                    oldType.isTemporal() && type.isTemporal() && old.sql().matches("(?is)\\(.*|CURRENT_\\w+");
+            String value = isComputedTime ? tables.casts.convert(old, type) : old.sql();
             edit.setType(column, type);
             if (column.has("DEFAULT")) {
                 edit.setDefault(column, type, value);

@@ -10,7 +10,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /** A program's statement with the meanings of its names, and the types of its expressions and parameters. */
-record Binding(SyntaxTree tree, Names names, CatalogTypes columns, Types types, TableColumn.Catalog catalog) {
+record Binding(
+        SyntaxTree tree,
+        Names names,
+        CatalogTypes columns,
+        Types types,
+        BaseColumns bases,
+        TableColumn.Catalog catalog) {
     /**
      * Returns empty for a text that the grammar doesn't have.
      *
@@ -29,7 +35,12 @@ record Binding(SyntaxTree tree, Names names, CatalogTypes columns, Types types, 
             names = catalog.names(tree);
         }
         CatalogTypes columns = new CatalogTypes(catalog);
-        return Optional.of(
-                new Binding(tree, names, columns, new Types(names, columns, Dialect.POSTGRESQL, parameters), catalog));
+        return Optional.of(new Binding(
+                tree,
+                names,
+                columns,
+                new Types(names, columns, Dialect.POSTGRESQL, parameters),
+                new BaseColumns(names, catalog),
+                catalog));
     }
 }

@@ -13,6 +13,7 @@ import java.sql.SQLException;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.regex.Pattern;
 
 /** Converts values between types as PostgreSQL does. SQLite would make a number of any text, and cut off fractions. */
@@ -34,6 +35,11 @@ final class Casts {
 
     Casts(DateTimes dateTimes) {
         this.dateTimes = dateTimes;
+    }
+
+    /** Returns the offset of the stored timestamps, unless it changes with the seasons. */
+    Optional<ZoneOffset> fixedOffset() {
+        return dateTimes.zone().normalized() instanceof ZoneOffset offset ? Optional.of(offset) : Optional.empty();
     }
 
     boolean storesUtc() {
@@ -71,7 +77,7 @@ final class Casts {
             return constant(text.get(), to);
         } else if (value.isNull() || (from.kind() == to.kind() && !to.is(Kind.DECIMAL))) {
             return value.sql();
-        } else if (value.isParameter() && to.is(Kind.TIME, Kind.TIMESTAMP, Kind.UUID)) {
+        } else if (value.isParameter() && to.is(Kind.TIME, Kind.TIMESTAMP, Kind.UUID, Kind.ARRAY)) {
             return value.sql(); // see castValue
         }
         boolean isText = from.is(Kind.TEXT, Kind.JSON, Kind.UNKNOWN);

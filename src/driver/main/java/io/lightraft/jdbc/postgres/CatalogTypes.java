@@ -39,6 +39,14 @@ final class CatalogTypes implements Types.Columns {
         return typeOf(column);
     }
 
+    @Override
+    public boolean isComputed(Names.Stored stored) throws SQLException {
+        return catalog.columns(stored.table().name().text())
+                .get(stored.index())
+                .type()
+                .mayBeComputed();
+    }
+
     Typed typeOf(TableColumn column) throws SQLException {
         Typed typed = known.get(column);
         if (typed == null) {

@@ -1,7 +1,9 @@
 package io.lightraft.jdbc.postgres;
 
-import io.lightraft.jdbc.postgres.DataType.Kind;
 import java.sql.SQLException;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Translates the functions that return one of their arguments. */
 final class Choices {
@@ -21,13 +23,21 @@ final class Choices {
         }
     }
 
-    /** Translates the use in {@code setval}, which has two integers. PostgreSQL skips a NULL. Any other use is refused later. */
+    /** Translates {@code greatest} or {@code least}, which skip a NULL. SQLite's function gives NULL for one. */
     static void extreme(Invocation call, String function) throws SQLException {
+        call.argument(0);
+        call.expressions().unify(call.node(), call.node().arguments());
         if (call.count() == 2
-                && call.values().stream()
-                        .allMatch(one ->
-                                one.type().is(Kind.INTEGER) && one.fragment().isRepeatable())) {
+                && call.values().stream().allMatch(one -> one.fragment().isRepeatable())) {
             call.replace("coalesce(" + function + "(" + call.list() + "), " + call.list() + ")");
+            return;
         }
+        List<String> holes = IntStream.rangeClosed(1, call.count())
+                .mapToObj(number -> "$" + number)
+                .toList();
+        String any = "coalesce(" + String.join(", ", holes) + ", NULL)";
+        call.fill(holes.stream()
+                .map(hole -> "coalesce(" + hole + ", " + any + ")")
+                .collect(Collectors.joining(", ", function + "(", ", " + any + ")")));
     }
 }

@@ -3,8 +3,11 @@ package io.lightraft.jdbc.postgres;
 import io.lightraft.jdbc.syntax.Expression;
 import io.lightraft.jdbc.syntax.Expression.Call;
 import io.lightraft.jdbc.syntax.Expression.Cast;
+import io.lightraft.jdbc.syntax.Expression.Reference;
+import io.lightraft.jdbc.syntax.Expression.Star;
 import io.lightraft.jdbc.syntax.Expression.Subquery;
 import io.lightraft.jdbc.syntax.Expression.Unary;
+import io.lightraft.jdbc.syntax.Name;
 import io.lightraft.jdbc.syntax.Names;
 import io.lightraft.jdbc.syntax.Rewriter;
 import io.lightraft.jdbc.syntax.Span;
@@ -18,22 +21,35 @@ import io.lightraft.jdbc.syntax.Syntax.Query;
 import io.lightraft.jdbc.syntax.Syntax.Select;
 import io.lightraft.jdbc.syntax.Syntax.Table;
 import io.lightraft.jdbc.syntax.Syntax.Update;
+import io.lightraft.jdbc.syntax.SyntaxTree;
+import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.text.QueryColumns;
 import io.lightraft.jdbc.text.SqlNames;
 import java.sql.SQLException;
+import java.sql.SQLSyntaxErrorException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Respells the clauses that SQLite has in another form. */
 final class Clauses {
 
+    private final Binding binding;
+    private final SyntaxTree tree;
+    private final List<Syntax> returning;
     private final Rewriter out;
 
-    Clauses(Rewriter out) {
+    Clauses(Binding binding, Rewriter out) {
+        this.binding = binding;
         this.out = out;
+        tree = binding.tree();
+        returning = tree.root() instanceof Query
+                ? List.of()
+                : tree.root().children().stream().filter(Item.class::isInstance).toList();
     }
 
     /** Respells a node. Call it for each, from the inside out. */
@@ -44,8 +60,14 @@ final class Clauses {
             out.replace(select, "SELECT NULL FROM " + out.sql(rest));
         } else if (node instanceof Select select) {
             labelColumns(select);
+            groupAllRows(select);
         } else if (node instanceof Query query) {
             groupArms(query);
+            if (query.page().isPresent()) {
+                respellPage(query.page().get());
+            }
+        } else if (node instanceof Reference || node instanceof Star) {
+            respellReturned((Expression) node);
         } else if (node instanceof From from) {
             groupOuterJoins(from.joins());
         } else if (node instanceof Derived derived
@@ -86,6 +108,69 @@ final class Clauses {
         }
         boolean isNamed = value instanceof Call || value instanceof Cast;
         return isNamed ? Names.label(value).toLowerCase(Locale.ROOT) : "";
+    }
+
+    /** SQLite takes HAVING without GROUP BY only if an aggregate is selected. Without one, no column can be selected either. */
+    private void groupAllRows(Select select) throws SQLException {
+        if (select.groups() == Select.Groups.ONE && !Rewriter.selectsAggregate(select)) {
+            Span rest = new Span(
+                    select.items().get(select.items().size() - 1).span().end(),
+                    select.span().end());
+            out.replace(rest, " FROM (SELECT count(*) " + out.sql(rest) + ") WHERE TRUE");
+        }
+    }
+
+    private void respellPage(Syntax.Page page) throws SQLException {
+        String all = page.isOneRow() ? "1" : "-1";
+        out.replace(
+                page.span(),
+                "LIMIT " + (page.count().isPresent() ? out.sql(page.count().get()) : all) + " OFFSET "
+                        + (page.offset().isPresent() ? out.sql(page.offset().get()) : "0"));
+    }
+
+    /** SQLite's RETURNING knows only the table that is changed, and not its alias. */
+    private void respellReturned(Expression name) throws SQLException {
+        Syntax item = returning.stream()
+                .filter(part -> part.span().contains(name.span()))
+                .findFirst()
+                .orElse(null);
+        String qualifier = name instanceof Reference column ? column.name().qualifier() : ((Star) name).table();
+        if (item == null || qualifier.isEmpty()) {
+            return;
+        }
+        Table target = tree.root().children().stream()
+                .filter(Table.class::isInstance)
+                .map(Table.class::cast)
+                .findFirst()
+                .orElseThrow();
+        List<Subquery> around = item.all(Subquery.class).stream()
+                .filter(rows -> rows.span().contains(name.span()))
+                .toList();
+        List<Name> inner = around.stream()
+                .flatMap(rows -> Stream.concat(
+                        rows.all(Table.class).stream()
+                                .map(table -> table.alias().orElse(table.name())),
+                        rows.all(Derived.class).stream().flatMap(derived -> derived.alias().stream())))
+                .toList();
+        if (inner.stream().anyMatch(table -> table.is(qualifier))) {
+            return;
+        }
+        if (!target.alias().orElse(target.name()).is(qualifier)
+                && !target.name().is(qualifier)) {
+            throw new Refusal(
+                    tree.source(name) + " in RETURNING",
+                    "Return the columns of the changed table, and query the others.");
+        } else if (name instanceof Reference column && !target.name().is(qualifier)) {
+            if (inner.stream().anyMatch(table -> table.is(target.name().text()))) {
+                throw new Refusal(tree.source(name) + " in RETURNING", "Give the table in the subquery an alias.");
+            }
+            out.replace(
+                    name,
+                    (around.isEmpty() ? "" : SqlNames.quote(target.name().text()) + ".")
+                            + out.sql(column.name().span()));
+        } else if (name instanceof Star) {
+            out.replace(name, "*");
+        }
     }
 
     /** SQLite has no parentheses around an arm, and computes INTERSECT in its turn, where PostgreSQL does it first. */
@@ -143,6 +228,13 @@ final class Clauses {
         if (insert.overriding().isPresent()) {
             out.replace(insert.overriding().get(), "");
         }
+        for (Syntax.Upsert upsert : insert.upserts()) {
+            if (upsert.constraint().isPresent()) {
+                out.replace(
+                        upsert.constraint().get().whole(),
+                        keyNamed(upsert.constraint().get(), insert.table()));
+            }
+        }
         if (insert.rows().isPresent() && !insert.upserts().isEmpty()) {
             Query rows = insert.rows().get();
             Syntax last = rows.arms().get(rows.arms().size() - 1);
@@ -158,6 +250,29 @@ final class Clauses {
         }
     }
 
+    /** Returns the columns of a constraint. Hibernate and the import create one as a unique index. */
+    private String keyNamed(Name constraint, Table owner) throws SQLException {
+        String name = owner.name().text();
+        CreateTable table = binding.bases()
+                .table(name)
+                .orElseThrow(() -> new SQLSyntaxErrorException("no such table: " + name, "42S02"));
+        ObjectNames.assign(name, table, elsewhere -> false);
+        for (CreateTable.Constraint key : table.allConstraints()) {
+            if (constraint.is(key.name()) && key.kind().matches("PRIMARY|UNIQUE")) {
+                return table.columnsOf(key).stream().map(SqlNames::quote).collect(Collectors.joining(", ", "(", ")"));
+            }
+        }
+        for (String definition : binding.catalog().definitions(name)) {
+            Cursor index = new Cursor(definition);
+            if (index.accept("CREATE UNIQUE INDEX") && constraint.is(index.name())) {
+                index.until("(");
+                return index.rest();
+            }
+        }
+        throw Schema.invalid("The table " + name + " has no key named " + constraint.text()
+                + ". List the key's columns: ON CONFLICT (a, b).");
+    }
+
     /** SQLite has no ONLY, and needs AS before the alias of the table that is changed. */
     private void respellTarget(Table table) throws SQLException {
         String name = out.sql(table.name().whole());
@@ -168,13 +283,32 @@ final class Clauses {
                         : name);
     }
 
+    /** A join finds the rows, because SQLite would run a correlated subquery without an index once for each row. */
     private void respellUsing(Delete delete) throws SQLException {
-        if (delete.using().isPresent()) {
-            Span sources = delete.using().get().span();
-            Span rows = sources.through(delete.where().map(Syntax::span).orElse(sources));
+        if (delete.using().isEmpty()) {
+            return;
+        }
+        Table target = delete.table();
+        String name = target.name().text();
+        String sources = out.sql(delete.using().get());
+        Span replaced = new Span(
+                target.span().end(),
+                delete.where()
+                        .map(Syntax::span)
+                        .orElse(delete.using().get().span())
+                        .end());
+        String where = out.sql(new Span(delete.using().get().span().end(), replaced.end()));
+        boolean hasRowid = binding.bases()
+                .table(name)
+                .filter(table -> table.hasRowid() && table.findColumn("_rowid_").isEmpty())
+                .isPresent();
+        if (hasRowid && delete.with().stream().noneMatch(query -> query.name().is(name))) {
+            String rowid = SqlNames.quote(target.alias().orElse(target.name()).text()) + "._rowid_";
             out.replace(
-                    new Span(delete.table().span().end(), rows.end()),
-                    " WHERE EXISTS (SELECT 1 FROM " + out.sql(rows) + ")");
+                    replaced,
+                    " WHERE _rowid_ IN (SELECT " + rowid + " FROM " + sources + ", " + out.sql(target) + where + ")");
+        } else {
+            out.replace(replaced, " WHERE EXISTS (SELECT 1 FROM " + sources + where + ")");
         }
     }
 }

@@ -53,6 +53,9 @@ public final class Compatibility {
         IGNORED
     }
 
+    /** The release of PostgreSQL that the driver is compared with. */
+    public static final String VERSION = "15.0";
+
     private static final Set<String> INTERPRETED = Set.of("CREATE", "ALTER", "DROP", "TRUNCATE", "DO", "CALL", "COPY");
     private static final Set<String> MAYBE_IGNORED = Set.of("COMMENT", "GRANT", "REVOKE", "SET", "RESET");
 
@@ -71,7 +74,11 @@ public final class Compatibility {
     }
 
     /** See the fields of {@link DataStatement}. */
-    private record Rewritten(ParsedSql sql, Set<Integer> typedParameters, Map<Integer, DataType> castParameters) {}
+    private record Rewritten(
+            ParsedSql sql,
+            Set<Integer> typedParameters,
+            Set<Integer> jsonParameters,
+            Map<Integer, DataType> castParameters) {}
 
     /** What a {@link Rewritten} depends on, besides the schema. */
     private record Rewriting(String sql, DataStatement.Settings settings) implements TableKeys.Derivation<Rewritten> {
@@ -83,12 +90,13 @@ public final class Compatibility {
                 Optional<Binding> binding = Binding.of(written, catalog, settings.parameterTypes());
                 if (binding.isEmpty()) {
                     Expressions.refuseIfOnlySqliteReads(sql, written.tree(Dialect.SQLITE));
-                    return new Rewritten(ParsedSql.of(sql), Set.of(), Map.of());
+                    return new Rewritten(ParsedSql.of(sql), Set.of(), Set.of(), Map.of());
                 }
                 DataStatement statement = new DataStatement(binding.get(), settings);
                 return new Rewritten(
                         ParsedSql.of(statement.rewrite()),
                         Set.copyOf(statement.typedParameters),
+                        Set.copyOf(statement.jsonParameters),
                         Map.copyOf(statement.castParameters));
             } catch (Refusal refusal) {
                 throw refusal.within(sql);
@@ -162,17 +170,39 @@ public final class Compatibility {
             Translated rows = rewrite(ParsedSql.of(catalogs.query()), values, query);
             return new Translated(ParsedSql.of(catalogs.around(rows.sql.text(), query)), rows.castValues);
         }
-        Rewritten usual = cache.derive(rewriting(sql.text(), Map.of()), query);
         Map<Integer, DataType> parameterTypes = new HashMap<>();
+        Rewritten usual;
+        try {
+            usual = cache.derive(rewriting(sql.text(), Map.of()), query);
+        } catch (Refusal refusal) { // it may lack only the type of a parameter
+            for (int number = 1; number <= sql.parameterCount(); number++) {
+                int given = number;
+                DataType.ofValue(values.apply(given)).ifPresent(type -> parameterTypes.put(given, type));
+            }
+            if (parameterTypes.isEmpty()) {
+                throw refusal;
+            }
+            usual = cache.derive(rewriting(sql.text(), Map.copyOf(parameterTypes)), query);
+        }
         for (int number : usual.typedParameters) {
             DataType.ofValue(values.apply(number)).ifPresent(type -> parameterTypes.put(number, type));
         }
-        Map<Integer, Object> castValues = new HashMap<>();
-        usual.castParameters.forEach((number, type) -> {
-            if (values.apply(number) instanceof String text) {
-                new Casts(dateTimes).castValue(text, type).ifPresent(value -> castValues.put(number, value));
+        for (int number : usual.jsonParameters) {
+            if (values.apply(number) instanceof String text && JsonTexts.spellsNoString(text)) {
+                parameterTypes.put(number, DataType.TEXT);
             }
-        });
+        }
+        Map<Integer, Object> castValues = new HashMap<>();
+        for (Map.Entry<Integer, DataType> cast : usual.castParameters.entrySet()) {
+            Object given = values.apply(cast.getKey());
+            if (given != null && cast.getValue().is(DataType.Kind.INTERVAL)) {
+                castValues.put(cast.getKey(), Intervals.bound(given));
+            } else if (given instanceof String text) {
+                new Casts(dateTimes)
+                        .castValue(text, cast.getValue())
+                        .ifPresent(value -> castValues.put(cast.getKey(), value));
+            }
+        }
         return new Translated(
                 parameterTypes.isEmpty() ? usual.sql : cache.derive(rewriting(sql.text(), parameterTypes), query).sql,
                 castValues);
@@ -258,6 +288,11 @@ public final class Compatibility {
         } catch (Refusal refusal) {
             throw refusal.within(sql.text());
         }
+    }
+
+    /** Returns SQLite's name for one of PostgreSQL's types. It is empty for an unknown one, such as an enum. */
+    public static DeclaredType typeNamed(String name) {
+        return DataType.of(name).size();
     }
 
     /** Returns the types that PostgreSQL gives to the columns of a program's query. */

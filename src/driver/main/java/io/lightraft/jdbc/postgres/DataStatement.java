@@ -52,6 +52,7 @@ final class DataStatement implements Expressions.Context {
     record Settings(
             DateTimes dateTimes, ZoneOffset offset, boolean likeRespectsCase, Map<Integer, DataType> parameterTypes) {}
 
+    private final Binding binding;
     private final SyntaxTree tree;
     private final TableColumn.Catalog catalog;
     private final Settings settings;
@@ -68,6 +69,9 @@ final class DataStatement implements Expressions.Context {
     /** The parameters on whose types the SQL depends: in sums, beside dates, and in values that become integers. */
     final Set<Integer> typedParameters = new HashSet<>();
 
+    /** The parameters that are compared with what {@code ->>} gives. */
+    final Set<Integer> jsonParameters = new HashSet<>();
+
     /** The parameters in WITH and in the subqueries of FROM that aren't among those yet. */
     private final Set<Integer> namedParameters = new HashSet<>();
 
@@ -78,6 +82,7 @@ final class DataStatement implements Expressions.Context {
     private final IdentityHashMap<Call, String> sequenceCalls = new IdentityHashMap<>();
 
     DataStatement(Binding binding, Settings settings) throws SQLException {
+        this.binding = binding;
         tree = binding.tree();
         catalog = binding.catalog();
         this.settings = settings;
@@ -119,15 +124,21 @@ final class DataStatement implements Expressions.Context {
             }
         }
         Set<Span> datesAmongTimestamps = datesAmongTimestamps();
-        Clauses clauses = new Clauses(out);
+        Clauses clauses = new Clauses(binding, out);
+        Ordering ordering = new Ordering(binding, out);
         for (Syntax node : tree.nodes()) {
             expressions.rewrite(node);
+            ordering.translate(node);
             clauses.respell(node);
+            if (node instanceof Select select) {
+                expressions.series.addSource(select);
+            }
             if (node instanceof Cast cast && DataType.of(cast.type()).is(Kind.INTEGER)) {
                 noteParametersOf(cast);
             } else if (node instanceof Cast cast
                     && cast.value().bare() instanceof Parameter parameter
-                    && tree.source(parameter).equals("?")) { // a numbered one may have other uses
+                    && (tree.source(parameter).equals("?")
+                            || types.of(cast).is(Kind.INTERVAL))) { // a numbered one may have other uses
                 castParameters.put(parameter.number(), types.of(cast));
             } else if (node instanceof Binary sum
                     && "+-".contains(sum.operator())
@@ -372,9 +383,8 @@ final class DataStatement implements Expressions.Context {
 
     @Override
     public Optional<String> sequenceOf(String table, String column) throws SQLException {
-        return catalog.definitions(table).stream()
-                .flatMap(definition -> Optional.ofNullable(CreateTable.parse(definition)).stream())
-                .findFirst()
+        return binding.bases()
+                .table(table)
                 .flatMap(found -> found.findColumn(column))
                 .flatMap(Sequences::of);
     }
@@ -387,6 +397,29 @@ final class DataStatement implements Expressions.Context {
             }
         }
         return false;
+    }
+
+    @Override
+    public Optional<CreateTable.Column> baseColumn(Expression value) throws SQLException {
+        return binding.bases().of(value);
+    }
+
+    @Override
+    public Optional<CreateTable.Column> baseColumn(Names.Column column) throws SQLException {
+        return binding.bases().of(column);
+    }
+
+    @Override
+    public void dependsOnType(Expression value) throws SQLException {
+        noteParameters(List.of(value));
+    }
+
+    @Override
+    public boolean spellsNoString(Parameter parameter) {
+        jsonParameters.add(parameter.number());
+        return settings.parameterTypes
+                .getOrDefault(parameter.number(), DataType.UNKNOWN)
+                .is(Kind.TEXT);
     }
 
     @Override

@@ -13,6 +13,7 @@ import java.time.OffsetTime;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -65,6 +66,12 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
     static final DataType DATE = plain(Kind.DATE, "DATE");
     static final DataType TIME = plain(Kind.TIME, "TIME");
     static final DataType TIMESTAMP = plain(Kind.TIMESTAMP, "TIMESTAMP");
+
+    /** The type of a column that has it. Its CHECK accepts all values, and only tells it from one without a zone. */
+    static final String WITH_ZONE = "TIMESTAMPTZ";
+
+    static final DataType JSON =
+            plain(Kind.JSON, "TEXT").limited("JSON", value -> value + " IS NULL OR json_valid(" + value + ")");
     static final DataType BOOLEAN = plain(Kind.BOOLEAN, "BOOLEAN").limited("BOOLEAN", value -> value + " IN (0, 1)");
 
     static final DataType ARRAY = plain(Kind.ARRAY, "JSON ARRAY TEXT")
@@ -76,6 +83,8 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
     private static final Pattern UNIT = Pattern.compile("(?i)(\\d) +(CHAR|BYTE)\\)");
 
     private static final Pattern AFFIX = Pattern.compile("^PG_CATALOG\\.| WITH(OUT)? TIME ZONE$");
+
+    private static final Pattern ZONED = Pattern.compile("(?i)timestamptz|with\\s+time");
 
     /** Returns {@link #UNKNOWN} for a name that is not a built-in type. */
     static DataType of(String written) {
@@ -104,17 +113,24 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
             case "TEXT", "LONGTEXT", "MEDIUMTEXT", "TINYTEXT", "LONGVARCHAR", "XML" -> TEXT;
             case "CLOB", "NCLOB", "CHARACTER LARGE OBJECT" -> plain(Kind.TEXT, "CLOB");
             case "CITEXT" -> TEXT.collated("UNICODE_NOCASE");
-            case "JSON", "JSONB" ->
-                plain(Kind.JSON, "TEXT").limited("JSON", value -> value + " IS NULL OR json_valid(" + value + ")");
+            case "JSON", "JSONB" -> JSON;
             case "JSON ARRAY TEXT" -> ARRAY;
             case "BYTEA", "OID", "BLOB", "LONGBLOB", "MEDIUMBLOB", "BINARY", "VARBINARY", "LONGVARBINARY" ->
                 plain(Kind.BYTES, "BLOB");
             case "UUID", "UUID TEXT" -> UUID;
             case "DATE" -> DATE;
             case "TIME", "TIMETZ" -> TIME;
-            case "TIMESTAMP", "TIMESTAMPTZ", "DATETIME" -> TIMESTAMP;
+            case "TIMESTAMP", "TIMESTAMPTZ", "DATETIME" ->
+                ZONED.matcher(written).find()
+                        ? TIMESTAMP.limited(WITH_ZONE, value -> value + " IS " + value)
+                        : TIMESTAMP;
             default -> UNKNOWN;
         };
+    }
+
+    /** Returns the type of the elements of an array type. */
+    static DataType ofElements(String written) {
+        return of(written.replaceFirst("(?is)\\s*(\\[.*|\\sARRAY)$", ""));
     }
 
     /** Returns the type of a parameter's value, if it is one that SQLite would compute with differently. */

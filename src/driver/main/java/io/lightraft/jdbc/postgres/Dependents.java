@@ -5,6 +5,7 @@ import static io.lightraft.jdbc.text.SqlNames.quote;
 import io.lightraft.jdbc.syntax.Dialect;
 import io.lightraft.jdbc.syntax.Expression.Reference;
 import io.lightraft.jdbc.syntax.Names;
+import io.lightraft.jdbc.syntax.Span;
 import io.lightraft.jdbc.syntax.Syntax;
 import io.lightraft.jdbc.syntax.Syntax.Create.Kind;
 import io.lightraft.jdbc.syntax.SyntaxTree;
@@ -14,10 +15,13 @@ import io.lightraft.jdbc.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Finds what depends on a table, a view or a column. Definitions are parsed, and their names resolved by scope. */
@@ -71,7 +75,8 @@ final class Dependents {
     }
 
     private static Refusal unreadable(String changed, String dependent) {
-        return new Refusal(changed, "The driver can't read the definition of " + dependent + ". Drop that first.");
+        return new Refusal(
+                "Changing " + changed, "The driver can't read the definition of " + dependent + ". Drop that first.");
     }
 
     private List<String> columnsOf(String table, Map<String, List<String>> known) throws SQLException {
@@ -90,6 +95,42 @@ final class Dependents {
             }
         }
         return found;
+    }
+
+    /** Whether a view, and each view on it, only selects a column or sorts by it, so that its SQL suits any type. */
+    boolean onlySelects(Dependent view, String column) throws SQLException {
+        SyntaxTree tree = view.tree;
+        if (tree.all(Syntax.Select.class).size() != 1
+                || tree.all(Syntax.Query.class).size() != 1
+                || tree.all(Syntax.Join.class).stream()
+                        .anyMatch(join -> join.isNatural() || !join.using().isEmpty())) {
+            return false;
+        }
+        Set<Span> selected = tree.all(Syntax.Item.class).stream()
+                .map(item -> item.value().span())
+                .collect(Collectors.toSet());
+        Set<String> labels = new HashSet<>(Set.of(SqlNames.upper(column)));
+        for (Names.Column result : view.names.columns(tree.root())) {
+            for (Names.Origin origin : result.origins()) {
+                if (origin instanceof Names.Selected value
+                        ? uses(value.value(), column)
+                        : SqlNames.same(((Names.Stored) origin).column(), column)) {
+                    labels.add(SqlNames.upper(result.name()));
+                }
+            }
+        }
+        if (tree.all(Reference.class).stream()
+                .anyMatch(name -> labels.contains(name.name().key()) && !selected.contains(name.span()))) {
+            return false;
+        }
+        for (String label : labels) {
+            for (Dependent further : of(view.name, label, Kind.VIEW)) {
+                if (!SqlNames.same(further.name, view.name) && !onlySelects(further, label)) {
+                    return false;
+                }
+            }
+        }
+        return true;
     }
 
     /** Returns the expression of a CHECK or a generated column; empty for other constraints. */

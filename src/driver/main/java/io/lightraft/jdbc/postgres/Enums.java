@@ -177,7 +177,7 @@ final class Enums {
                 if (column.type().equals(DataType.ARRAY.declared())
                         && !schema.rows(query, label).isEmpty()) {
                     throw new Refusal(
-                            literal(label),
+                            "Renaming the label " + literal(label),
                             "The array " + table + "." + column.name() + " may have this label. Update it first.");
                 }
             }

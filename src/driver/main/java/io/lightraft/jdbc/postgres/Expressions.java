@@ -3,7 +3,6 @@ package io.lightraft.jdbc.postgres;
 import static io.lightraft.jdbc.text.SqlNames.quote;
 
 import io.lightraft.jdbc.postgres.DataType.Kind;
-import io.lightraft.jdbc.postgres.Times.Interval;
 import io.lightraft.jdbc.postgres.Types.Typed;
 import io.lightraft.jdbc.syntax.Dialect;
 import io.lightraft.jdbc.syntax.Expression;
@@ -33,6 +32,7 @@ import io.lightraft.jdbc.syntax.Syntax.Query;
 import io.lightraft.jdbc.syntax.Syntax.Select;
 import io.lightraft.jdbc.syntax.Syntax.Table;
 import io.lightraft.jdbc.syntax.SyntaxTree;
+import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.text.QueryColumns;
 import io.lightraft.jdbc.text.TimeSql;
 import io.lightraft.jdbc.value.Decimals;
@@ -41,7 +41,6 @@ import java.sql.SQLException;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -73,6 +72,23 @@ final class Expressions {
         boolean mayBeIndexed(Expression value) throws SQLException;
 
         boolean likeRespectsCase();
+
+        /** See {@link BaseColumns}. */
+        default Optional<CreateTable.Column> baseColumn(Expression value) throws SQLException {
+            return Optional.empty();
+        }
+
+        default Optional<CreateTable.Column> baseColumn(Names.Column column) throws SQLException {
+            return Optional.empty();
+        }
+
+        /** Notes that the SQL depends on the types of the parameters that make a value's type unknown. */
+        default void dependsOnType(Expression value) throws SQLException {}
+
+        /** Whether a parameter's value is a text that {@link JsonTexts#spellsNoString}. */
+        default boolean spellsNoString(Parameter parameter) {
+            return false;
+        }
     }
 
     /** The texts that sort among dates and times as PostgreSQL sorts their values. */
@@ -83,6 +99,7 @@ final class Expressions {
 
     final Rewriter out;
     final SyntaxTree tree;
+    final Names names;
     final Types types;
     final Context context;
     final Casts casts;
@@ -90,22 +107,26 @@ final class Expressions {
     /** Whether {@code types=declared} passes over the SQL, so that comparisons and divisions are converted here. */
     final boolean isDefinition;
 
-    /** The intervals that nothing has consumed yet. Only {@code +}, {@code -} and {@code *} can. */
-    private final IdentityHashMap<Expression, Interval> intervals = new IdentityHashMap<>();
-
-    /** The SQL of the items of each {@code ARRAY[…]}. */
-    final IdentityHashMap<Expression, String> arrays = new IdentityHashMap<>();
+    final Intervals intervals;
+    final ArrayFunctions arrays;
+    final JsonTexts jsonTexts;
+    final Series series;
 
     /** The places of the queries that UNION, INTERSECT or EXCEPT combine. */
     private final Set<Span> arms = new HashSet<>();
 
     Expressions(SyntaxTree tree, Names names, Types types, Context context, Casts casts) throws SQLException {
         this.tree = tree;
+        this.names = names;
         this.types = types;
         this.context = context;
         this.casts = casts;
         isDefinition = tree.root() instanceof Definition;
         out = new Rewriter(tree, names);
+        intervals = new Intervals(this);
+        arrays = new ArrayFunctions(this);
+        jsonTexts = new JsonTexts(this);
+        series = new Series(this);
         for (Query query : tree.all(Query.class)) {
             if (!query.operators().isEmpty()) {
                 query.arms().forEach(arm -> arms.add(arm.span()));
@@ -169,6 +190,8 @@ final class Expressions {
             List<Expression> sides = new ArrayList<>(List.of(in.value()));
             sides.addAll(in.set() instanceof Row list ? list.items() : List.of());
             compare(in, sides, "IN");
+        } else if (node instanceof Unary sign && "+-".contains(sign.operator()) && intervals.has(sign.operand())) {
+            intervals.sign(sign);
         } else if (node instanceof Unary unary && unary.operator().endsWith("NULL")) {
             group(unary.operand(), unary.operator());
         } else if (node instanceof Unary unary && unary.operator().equals("~") && unary.operand() instanceof Binary) {
@@ -186,6 +209,8 @@ final class Expressions {
             makeExact(select, arms.contains(select.span()));
         } else if (node instanceof Cast cast) {
             cast(cast);
+        } else if (node instanceof Call call && intervals.areArgumentsOf(call)) {
+            intervals.ofSeconds(new Invocation(call, this));
         } else if (node instanceof Call call) {
             Signatures.of(call).translation().write(new Invocation(call, this));
         } else if (node instanceof Collate collate && collate.collation().text().matches("default|C|POSIX")) {
@@ -193,13 +218,7 @@ final class Expressions {
                     collate,
                     collate.value().isPresent() ? out.sql(collate.value().get()) : "");
         }
-        if (!intervals.isEmpty() && !(node instanceof Row row && row.items().size() == 1)) {
-            for (Syntax child : node.children()) {
-                if (child instanceof Expression value && intervals.containsKey(value.bare())) {
-                    throw refusal(child, "An interval can only be added to a date or timestamp.");
-                }
-            }
-        }
+        intervals.requireTaken(node);
     }
 
     Refusal refusal(Syntax node, String advice) {
@@ -241,10 +260,8 @@ final class Expressions {
         String operator = operation.operator();
         if (operation.isArithmetic()) {
             arithmetic(operation);
-        } else if (operator.equals("=")
-                && operation.right() instanceof Call any
-                && any.function().equals("ANY")) {
-            anyOfArray(operation, any);
+        } else if (ArrayFunctions.isSearch(operation)) {
+            arrays.search(operation);
         } else if (operation.isComparison()) {
             compare(operation, List.of(operation.left(), operation.right()), operator);
         } else if (operator.equals("||")) {
@@ -254,15 +271,13 @@ final class Expressions {
         } else if (operator.contains("~") && isDefinition) {
             String match = operator.startsWith("!") ? "NOT REGEXP" : "REGEXP";
             out.replace(operation.operatorSpan(), operator.endsWith("*") ? match + " '(?i)' ||" : match);
-        }
-    }
-
-    /** {@code = ANY (ARRAY[…])} is how pg_dump writes IN. */
-    private void anyOfArray(Binary equality, Call any) throws SQLException {
-        Expression array = any.arguments().size() == 1 ? any.arguments().get(0).bare() : any;
-        String items = arrays.get(array instanceof Cast cast ? cast.value().bare() : array);
-        if (items != null) {
-            out.replace(equality, out.sql(equality.left()) + " IN (" + items + ")");
+        } else if (operator.contains("~")) {
+            String match = (operator.startsWith("!") ? " NOT" : "")
+                    + (operator.endsWith("*") ? " REGEXP '(?si)' || " : " REGEXP '(?s)' || ");
+            out.replace(
+                    operation,
+                    "(" + value(operation.left()).operand() + match
+                            + value(operation.right()).operand() + ")");
         }
     }
 
@@ -275,6 +290,7 @@ final class Expressions {
                 || (right.is(Kind.JSON) && mayBeJson(operation.left()))) {
             throw refusal(operation, "Use SQLite's JSON functions, such as json_patch and json_insert.");
         }
+        intervals.noteConcatenation(operation);
         DataType type = types.of(operation);
         for (Expression part : List.of(operation.left(), operation.right())) {
             if (types.of(part).is(Kind.BYTES)) {
@@ -297,14 +313,22 @@ final class Expressions {
     }
 
     private void like(Like like) throws SQLException {
-        group(like.value(), like.operator());
-        if (!like.operator().equals("LIKE")) {
+        boolean ignoresCase = like.operator().equals("ILIKE");
+        if (!ignoresCase) {
+            group(like.value(), like.operator());
+        }
+        if (!ignoresCase && !like.operator().equals("LIKE")) {
             return;
         }
         Value escape = like.escape().isPresent() ? value(like.escape().get()) : LikePatterns.DEFAULT_ESCAPE;
         Span rest = new Span(like.value().span().end(), like.span().end());
         String not = like.isNegated() ? " NOT " : " ";
-        if (context.likeRespectsCase()) {
+        if (ignoresCase) {
+            out.replace(
+                    like,
+                    "unicode_lower(" + out.sql(like.value()) + ")" + not + "GLOB unicode_lower("
+                            + LikePatterns.toGlob(value(like.pattern()), escape) + ")");
+        } else if (context.likeRespectsCase()) {
             out.replace(rest, not + "GLOB " + LikePatterns.toGlob(value(like.pattern()), escape));
         } else if (escape.text().equals(Optional.of(""))) { // SQLite says so by leaving it out
             out.replace(rest, not + "LIKE " + out.sql(like.pattern()));
@@ -313,8 +337,17 @@ final class Expressions {
 
     /** Gives literals the type of what they are compared with, and removes the errors of floating point. */
     void compare(Expression whole, List<Expression> sides, String operator) throws SQLException {
+        if (sides.stream().anyMatch(intervals::has)) {
+            intervals.compare(whole, sides);
+            return;
+        }
+        boolean isLookup = operator.equals("=") || (whole instanceof In in && !in.isNegated());
+        Optional<String> lookup = jsonTexts.compare(whole, sides, isLookup);
         // In a statement, types=declared compares columns with each other and with parameters.
-        boolean isSettled = !isDefinition && sides.stream().allMatch(Expressions::isSimple);
+        boolean isSettled = !isDefinition;
+        for (Expression side : sides) {
+            isSettled &= isSimple(side);
+        }
         if (!isSettled || sides.stream().anyMatch(side -> side.isLiteral(Literal.Kind.TEXT))) {
             DataType type = types.oneOf(sides).type();
             if (type.isTemporal()) {
@@ -334,6 +367,9 @@ final class Expressions {
                 group(sides.get(i), operator, i == 0);
             }
         }
+        if (lookup.isPresent()) {
+            out.wrap(whole, "(" + lookup.get() + " AND ", ")");
+        }
     }
 
     /** SQLite would compare 'today' or '03/01/2026' with a date letter by letter. That is right only for ISO 8601. */
@@ -348,8 +384,11 @@ final class Expressions {
         }
     }
 
-    private static boolean isSimple(Expression value) {
-        return value instanceof Reference || value instanceof Parameter || value instanceof Literal;
+    private boolean isSimple(Expression value) throws SQLException {
+        if (value instanceof Reference name) {
+            return !types.isComputedElsewhere(name) || !types.of(name).isTemporal();
+        }
+        return value instanceof Parameter || value instanceof Literal;
     }
 
     /** SQLite reads a text as a number only beside a column. Elsewhere it is above every number. */
@@ -386,12 +425,15 @@ final class Expressions {
         boolean hasColumn = isSimple(first) && types.of(first).kind() == type.kind();
         boolean keepsDates = meetsOnlyDates || types.of(first).is(Kind.DATE); // a date may have an index
         for (Expression side : sides) {
+            if (type.is(Kind.DATE, Kind.TIMESTAMP)) {
+                context.dependsOnType(side);
+            }
             Value value = value(side);
             boolean isText = !hasColumn
                     && value.text().filter(text -> casts.spells(text, type)).isPresent();
             if (isText || (!keepsDates && !isSimple(first) && value.type().is(Kind.DATE))) {
                 value = new Value(Fragment.plain(casts.convert(value, type)), type);
-            } else if (isSimple(side)) {
+            } else if (isSimple(side) && !(side instanceof Parameter)) {
                 continue;
             }
 
@@ -409,7 +451,7 @@ final class Expressions {
     }
 
     /** Makes the two sides of {@code IN (SELECT …)} comparable. */
-    private void lookUp(Expression value, Subquery rows) throws SQLException {
+    void lookUp(Expression value, Subquery rows) throws SQLException {
         DataType type = types.of(value);
         if (type.is(Kind.DATE) && types.of(rows).is(Kind.TIMESTAMP)) {
             QueryColumns.convert(rows.query(), List.of(Expressions::besideDates), out);
@@ -475,7 +517,9 @@ final class Expressions {
         String operator = operation.operator();
         boolean isSum = operator.equals("+") || operator.equals("-");
         DataType type = types.of(operation);
-        if (isSum && (types.of(left).isTemporal() || types.of(right).isTemporal() || type.is(Kind.INTERVAL))) {
+        if (type.is(Kind.INTERVAL)) {
+            intervals.compute(operation);
+        } else if (isSum && (types.of(left).isTemporal() || types.of(right).isTemporal() || type.isTemporal())) {
             out.replace(
                     operation,
                     shift(left, operator, right)
@@ -483,14 +527,7 @@ final class Expressions {
                                     operation,
                                     "Add days or an interval to a date, or an interval to a timestamp. Otherwise write"
                                             + " datetime(x, '+1 day'), or unixepoch(x) - unixepoch(y).")));
-        } else if (type.is(Kind.INTERVAL)) {
-            boolean isFirst = intervals.containsKey(left.bare());
-            Interval unit = intervals.remove((isFirst ? left : right).bare());
-            Value factor = value(isFirst ? right : left);
-            if (unit == null || !operator.equals("*") || !factor.type().is(Kind.INTEGER)) {
-                throw refusal(operation, "Multiply an interval by an integer.");
-            }
-            intervals.put(operation, unit.times(factor.fragment()));
+
         } else if (isNoNumber(left) || isNoNumber(right)) {
             throw refusal(
                     operation, "Only numbers can be computed with. For JSON, use a function such as json_remove.");
@@ -538,12 +575,12 @@ final class Expressions {
     }
 
     private Optional<String> shift(Expression left, String operator, Expression right) throws SQLException {
-        Interval first = intervals.remove(left.bare());
-        Interval second = intervals.remove(right.bare());
-        if (second != null) {
-            return Times.plus(value(left), second.signed(operator));
-        } else if (first != null) {
-            return operator.equals("+") ? Times.plus(value(right), first) : Optional.empty();
+        if (intervals.has(right)) {
+            return Times.plus(value(left), intervals.take(right).orElseThrow().signed(operator));
+        } else if (intervals.has(left) && operator.equals("+")) {
+            return Times.plus(value(right), intervals.take(left).orElseThrow());
+        } else if (intervals.has(left)) {
+            return Optional.empty();
         }
         return Times.compute(value(left), operator, value(right));
     }
@@ -572,18 +609,17 @@ final class Expressions {
         if (types.isSqlites(cast)) {
             return;
         } else if (types.of(cast).is(Kind.INTERVAL)) {
-            String text = cast.value() instanceof Literal literal ? literal.value() : "";
-            intervals.put(
-                    cast,
-                    Interval.parse(text)
-                            .orElseThrow(
-                                    () -> refusal(cast, "Write whole units, as in n * INTERVAL '1 day 2 hours'.")));
+            intervals.cast(cast);
             return;
         }
         Value value = value(cast.value());
         DataType target = cast.type().equalsIgnoreCase("regclass") ? DataType.TEXT : context.typeNamed(cast.type());
         if (target.isTemporal() && value.text().filter("now"::equalsIgnoreCase).isPresent()) {
             out.replace(cast, Times.now(target, context.offset(tree.source(cast))));
+        } else if (target.is(Kind.ARRAY)
+                && value.text().filter(text -> text.matches("(?s)\\{.+}")).isPresent()) {
+            out.replace(
+                    cast, ArrayFunctions.literal(value.text().orElseThrow(), DataType.ofElements(cast.type()), casts));
         } else if (cast.value().bare() instanceof Reference
                 && DataType.of(cast.type()).is(Kind.TEXT)
                 && casts.cast(value, target).equals(value.sql())) {

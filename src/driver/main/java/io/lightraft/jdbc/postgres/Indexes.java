@@ -85,7 +85,8 @@ final class Indexes {
             Optional<String> wanted = schemaOf(table);
             if (actual.isPresent() && wanted.isPresent() && !actual.equals(wanted)) {
                 throw new Refusal(
-                        index, "Lightraft has no schemas, and " + owner + " has such an index. Choose another name.");
+                        "A second index named " + index,
+                        "Lightraft has no schemas, and " + owner + " has such an index. Choose another name.");
             }
         }
     }

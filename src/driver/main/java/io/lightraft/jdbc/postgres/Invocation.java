@@ -2,6 +2,7 @@ package io.lightraft.jdbc.postgres;
 
 import io.lightraft.jdbc.syntax.Expression;
 import io.lightraft.jdbc.syntax.Expression.Call;
+import io.lightraft.jdbc.syntax.Fragment;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,6 +58,26 @@ record Invocation(Call node, Expressions expressions) {
 
     void replace(String sql) throws SQLException {
         expressions.out.replace(node, sql);
+    }
+
+    /** Returns the SQL of the whole call, as far as it has been translated. */
+    String sql() throws SQLException {
+        return expressions.out.sql(node);
+    }
+
+    /** Replaces the call by SQL in which {@code $1}, {@code $2} and so on stand for its arguments. */
+    void fill(String template) throws SQLException {
+        replace(Fragment.fill(template, values().stream().map(Value::fragment).toList())
+                .sql());
+    }
+
+    /** Makes it another aggregate of one value, with the same modifiers. PostgreSQL's DISTINCT also sorts. */
+    void aggregate(String function, String value) throws SQLException {
+        boolean isSorted = expressions.tree.sortTerms().stream()
+                .anyMatch(term -> node.modifiers().contains(term.item().value()));
+        String order = node.isDistinct() && !isSorted ? " ORDER BY " + value(0).sql() + " NULLS LAST" : "";
+        expressions.out.replace(argument(0).span().through(argument(count() - 1).span()), value + order);
+        rename(function);
     }
 
     void rename(String function) throws SQLException {

@@ -210,8 +210,10 @@ final class PendingChange {
             return;
         }
         for (Dependent view : tables.dependents.of(name, column, Create.Kind.VIEW)) {
-            if (from.kind() != to.kind()
-                    || view.tree().root().all(Expression.class).stream().anyMatch(part -> computes(part, column))) {
+            boolean dependsOnType = from.kind() == to.kind()
+                    ? view.tree().root().all(Expression.class).stream().anyMatch(part -> computes(part, column))
+                    : !tables.dependents.onlySelects(view, column);
+            if (dependsOnType) {
                 throw refusal(column, view.description());
             }
         }
@@ -253,8 +255,8 @@ final class PendingChange {
 
     private static Refusal refusal(String column, String dependent) {
         return new Refusal(
-                column,
-                "Its type can't change while " + dependent + " uses it. Drop that, and create it again afterwards.");
+                "Changing the type of " + column + " while " + dependent + " uses it",
+                "Drop that, and create it again afterwards.");
     }
 
     void apply() throws SQLException {

@@ -64,7 +64,7 @@ record RenamedLabel(Schema schema, String type, String oldLabel, String newLabel
                 Optional<Boolean> isLabel = group == null ? Optional.empty() : isLabel(text, group, tree, names);
                 if (isLabel.isEmpty() && mayReadType(names, tree)) {
                     throw new Refusal(
-                            literal(oldLabel),
+                            "Renaming the label " + literal(oldLabel),
                             "The driver can't tell whether it is this label in " + what
                                     + ". Drop that first, and create it again afterwards.");
                 } else if (isLabel.orElse(false)) {

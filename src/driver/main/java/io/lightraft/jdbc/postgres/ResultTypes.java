@@ -2,8 +2,11 @@ package io.lightraft.jdbc.postgres;
 
 import io.lightraft.jdbc.keys.TableKeys;
 import io.lightraft.jdbc.postgres.Types.Typed;
+import io.lightraft.jdbc.syntax.Expression;
 import io.lightraft.jdbc.syntax.Expression.Call;
+import io.lightraft.jdbc.syntax.Expression.Reference;
 import io.lightraft.jdbc.syntax.Names;
+import io.lightraft.jdbc.syntax.Nesting;
 import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.text.TableColumn;
 import io.lightraft.jdbc.value.DeclaredType;
@@ -11,7 +14,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiFunction;
+import java.util.Optional;
 
 /**
  * Finds the types of a result's columns, since SQLite reports none for those that it computes. A nameless type leaves
@@ -22,19 +25,24 @@ import java.util.function.BiFunction;
  */
 record ResultTypes(String sql, Map<Integer, DataType> parameters) implements TableKeys.Derivation<List<DeclaredType>> {
 
+    private interface Declaring {
+        DeclaredType of(Binding binding, Names.Column column) throws SQLException;
+    }
+
     @Override
     public List<DeclaredType> from(TableColumn.Catalog catalog) throws SQLException {
-        return ofColumns(catalog, ResultTypes::declared);
+        return ofColumns(catalog, this::declared);
     }
 
     /** Returns the types for a table that holds the result. As in PostgreSQL, they have no length or scale. */
     List<DeclaredType> forCopy(TableColumn.Catalog catalog) throws SQLException {
         return ofColumns(
-                catalog, (typed, column) -> DeclaredType.of(typed.type().size().name()));
+                catalog,
+                (binding, column) -> DeclaredType.of(
+                        binding.types().typed(column).type().size().name()));
     }
 
-    private List<DeclaredType> ofColumns(
-            TableColumn.Catalog catalog, BiFunction<Typed, Names.Column, DeclaredType> declared) throws SQLException {
+    private List<DeclaredType> ofColumns(TableColumn.Catalog catalog, Declaring declared) throws SQLException {
         ParsedSql query = ParsedSql.of(sql);
         Binding binding = query.firstWord().equals("EXPLAIN")
                 ? null
@@ -44,12 +52,13 @@ record ResultTypes(String sql, Map<Integer, DataType> parameters) implements Tab
         }
         List<DeclaredType> row = new ArrayList<>();
         for (Names.Column column : binding.names().columns(binding.tree().root())) {
-            row.add(declared.apply(binding.types().typed(column), column));
+            row.add(declared.of(binding, column));
         }
         return List.copyOf(row);
     }
 
-    private static DeclaredType declared(Typed typed, Names.Column column) {
+    private DeclaredType declared(Binding binding, Names.Column column) throws SQLException {
+        Typed typed = binding.types().typed(column);
         DataType type = typed.type();
         return switch (type.kind()) {
             case BOOLEAN, DATE, TIME, TIMESTAMP -> type.size();
@@ -57,8 +66,32 @@ record ResultTypes(String sql, Map<Integer, DataType> parameters) implements Tab
                 typed.places().isPresent() ? DeclaredType.ofScale(typed.places().getAsInt()) : DataType.NUMERIC.size();
             case INTEGER -> (Types.isLong(type) ? type : DataType.UNKNOWN).size();
             case UNKNOWN -> (adds(column) ? DataType.BIGINT : type).size();
+            case ARRAY -> ofArray(binding, column);
             default -> DataType.UNKNOWN.size();
         };
+    }
+
+    /** Other arrays than those of {@code array_agg} have always been read as their JSON. */
+    private DeclaredType ofArray(Binding binding, Names.Column column) throws SQLException {
+        Optional<Expression> element = aggregated(binding, column, new Nesting());
+        return element.isPresent() ? binding.types().of(element.get()).size().inArray() : DataType.UNKNOWN.size();
+    }
+
+    /** Returns the argument of the {@code array_agg} that gives a column its values. */
+    private static Optional<Expression> aggregated(Binding binding, Names.Column column, Nesting nesting)
+            throws SQLException {
+        nesting.descend(1);
+        if (!(column.origins().get(0) instanceof Names.Selected first)) {
+            return Optional.empty();
+        }
+        Optional<Names.Column> inner =
+                first.value().bare() instanceof Reference name ? binding.names().resolve(name) : Optional.empty();
+        return inner.isPresent()
+                ? aggregated(binding, inner.get(), nesting)
+                : first.value().all(Call.class).stream()
+                        .filter(call -> call.function().equals("ARRAY_AGG"))
+                        .flatMap(call -> call.arguments().stream())
+                        .findFirst();
     }
 
     /** A count or sum is a bigint if it is an integer at all. */

@@ -72,7 +72,7 @@ final class Schema {
     CreateTable table(String name) throws SQLException {
         Optional<CreateTable> table = findTable(name);
         if (table.isEmpty() && findTemporaryTable(name).isPresent()) {
-            throw new Refusal(name, "A TEMP table can't be altered. Create it with all its columns.");
+            throw new Refusal("Altering the TEMP table " + name, "Create it with all its columns.");
         }
         return table.orElseThrow(() -> new SQLSyntaxErrorException("no such table: " + name, "42S02"));
     }

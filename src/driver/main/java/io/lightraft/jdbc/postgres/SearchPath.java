@@ -80,7 +80,8 @@ record SearchPath(List<String> schemas, String alias) {
     void check(Name name, String definition, boolean isConditional) throws SQLException {
         if (!finds(name.schema().toLowerCase(Locale.ROOT), definition, isConditional)) {
             throw new Refusal(
-                    name.schema().isEmpty() ? name.name() : name.schema() + "." + name.name(),
+                    "Looking for " + (name.schema().isEmpty() ? "" : name.schema() + ".") + name.name()
+                            + " in another schema",
                     "Lightraft has no schemas, and " + name.name() + " was created in the schema "
                             + schemaOf(definition).orElse(DEFAULT).replace(DEFAULT, PUBLIC)
                             + ". Name that schema, or choose another name.");

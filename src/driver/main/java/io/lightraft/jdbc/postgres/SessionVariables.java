@@ -26,11 +26,12 @@ public final class SessionVariables {
             Map.of("", 1.0, "us", 0.001, "ms", 1.0, "s", 1e3, "min", 60e3, "h", 3600e3, "d", 86400e3);
 
     /** A timeout of 0 is none, and an empty path is the default one. */
-    private record Values(List<String> path, long lockMillis, long statementMillis) {
-        static final Values DEFAULT = new Values(List.of(), 0, 0);
+    private record Values(List<String> path, long lockMillis, long statementMillis, boolean isReplica) {
+        static final Values DEFAULT = new Values(List.of(), 0, 0, false);
     }
 
     private final ZoneId zone;
+    private final boolean checksForeignKeys;
     private final LongSupplier transactionNumber;
     private Values ofSession = Values.DEFAULT;
     private Values ofTransaction = Values.DEFAULT;
@@ -41,13 +42,35 @@ public final class SessionVariables {
     private String defaultSchema = "";
     private String chosenSchema = "";
 
-    public SessionVariables(ZoneId zone, LongSupplier transactionNumber) {
+    /** Whether {@link #switchForeignKeys} has turned them off. */
+    private boolean areForeignKeysOff;
+
+    /** @param checksForeignKeys whether the URL asks for that */
+    public SessionVariables(ZoneId zone, boolean checksForeignKeys, LongSupplier transactionNumber) {
+        this.checksForeignKeys = checksForeignKeys;
         this.zone = zone;
         this.transactionNumber = transactionNumber;
     }
 
     private Values current() {
         return transaction == transactionNumber.getAsLong() ? ofTransaction : ofSession;
+    }
+
+    /**
+     * Makes the checks of foreign keys follow {@code session_replication_role}. Call it before each statement: SQLite can
+     * switch them only between transactions, and within one they can only wait for its commit.
+     */
+    public void switchForeignKeys(Compatibility.Session session, boolean isInTransaction) throws SQLException {
+        boolean isReplica = current().isReplica;
+        if (!checksForeignKeys || isReplica == areForeignKeysOff) {
+            return;
+        }
+        if (!isInTransaction) {
+            session.execute("PRAGMA foreign_keys = " + (isReplica ? "OFF" : "ON"));
+            areForeignKeysOff = isReplica;
+        } else if (isReplica) {
+            session.execute("PRAGMA defer_foreign_keys = ON");
+        }
     }
 
     public long lockTimeoutMillis() {
@@ -136,15 +159,23 @@ public final class SessionVariables {
                         .map(schema -> schema.toLowerCase(Locale.ROOT))
                         .filter(schema -> !schema.matches("|\\$user|pg_catalog|pg_temp"))
                         .toList();
-                return old -> new Values(path, old.lockMillis, old.statementMillis);
+                return old -> new Values(path, old.lockMillis, old.statementMillis, old.isReplica);
             }
             case "lock_timeout" -> {
                 long millis = millis(value);
-                return old -> new Values(old.path, millis, old.statementMillis);
+                return old -> new Values(old.path, millis, old.statementMillis, old.isReplica);
             }
             case "statement_timeout", "query_timeout" -> { // the second is H2's
                 long millis = millis(value);
-                return old -> new Values(old.path, old.lockMillis, millis);
+                return old -> new Values(old.path, old.lockMillis, millis, old.isReplica);
+            }
+            case "session_replication_role" -> {
+                String role = value.isAtEnd() ? "origin" : value.word().toLowerCase(Locale.ROOT);
+                if (!role.matches("origin|local|replica")) {
+                    throw new SQLException(
+                            "Invalid session_replication_role: " + role + ". Write replica or origin.", "22023");
+                }
+                return old -> new Values(old.path, old.lockMillis, old.statementMillis, role.equals("replica"));
             }
             case "timezone" -> {
                 if (!value.isAtEnd() && !isOwnZone(value.word())) {
@@ -156,7 +187,9 @@ public final class SessionVariables {
             default -> {
                 boolean isAsAlways = name.equals("standard_conforming_strings") && value.sees("ON", "'ON'");
                 if (!isAsAlways && !IGNORED.matcher(name).matches()) {
-                    throw new Refusal(sql, "Only search_path, lock_timeout and statement_timeout can be set.");
+                    throw new Refusal(
+                            sql,
+                            "Only search_path, lock_timeout, statement_timeout and session_replication_role can be set.");
                 }
             }
         }

@@ -1,9 +1,12 @@
 package io.lightraft.jdbc.postgres;
 
+import static io.lightraft.jdbc.postgres.TextFunctions.padding;
+
 import io.lightraft.jdbc.postgres.Types.Typed;
 import io.lightraft.jdbc.syntax.Expression.Call;
 import java.sql.SQLException;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -28,6 +31,7 @@ final class Signatures {
     private static final Translation KEPT = Invocation::keep;
     private static final Translation CLOCK = Clocks::now;
     private static final Signature UNKNOWN = new Signature(CHOSEN, KEPT);
+    private static final String CUT = "substr($1, 1, max($2, 0))";
     private static final Map<String, Signature> ROWS = new HashMap<>();
 
     static {
@@ -50,6 +54,9 @@ final class Signatures {
         row("COUNT", DataType.BIGINT, NumberFunctions::ofExactValue);
         row("SUM", Types::ofSum, KEPT);
         row("AVG", Types::ofAverage, KEPT);
+        row("BOOL_OR", DataType.BOOLEAN, renamed("max"));
+        row("BOOL_AND EVERY", DataType.BOOLEAN, renamed("min"));
+        row("STRING_AGG", DataType.UNKNOWN, TextFunctions::stringAgg);
         row("ROW_NUMBER RANK DENSE_RANK", DataType.BIGINT, KEPT);
 
         // Texts
@@ -60,6 +67,21 @@ final class Signatures {
         row("TRIM SUBSTR REPLACE", DataType.TEXT, KEPT);
         row("BTRIM LTRIM RTRIM", DataType.TEXT, TextFunctions::trim);
         row("SUBSTRING", DataType.TEXT, TextFunctions::substring);
+        row("LEFT", DataType.TEXT, sql(2, "substr($1, 1, iif($2 < 0, max(length($1) + $2, 0), $2))"));
+        row("RIGHT", DataType.TEXT, sql(2, "substr($1, iif($2 < 0, 1 - $2, max(length($1) - $2, 0) + 1))"));
+        row(
+                "LPAD",
+                DataType.TEXT,
+                sql(2, "(" + padding("' '") + " || " + CUT + ")", "(" + padding("$3") + " || " + CUT + ")"));
+        row(
+                "RPAD",
+                DataType.TEXT,
+                sql(2, "(" + CUT + " || " + padding("' '") + ")", "(" + CUT + " || " + padding("$3") + ")"));
+        row("SPLIT_PART", DataType.TEXT, sql(3, TextFunctions.SPLIT_PART));
+        row("STRPOS", DataType.INTEGER, renamed("instr"));
+        row("POSITION", DataType.INTEGER, sql(2, "instr($2, $1)"));
+        row("TO_CHAR", DataType.TEXT, ToChar::translate);
+        row("VERSION", DataType.TEXT, sql(0, "'PostgreSQL " + Compatibility.VERSION + " (Lightraft)'"));
         row("CONCAT CONCAT_WS", DataType.TEXT, TextFunctions::concat);
         row("REGEXP_REPLACE", DataType.TEXT, TextFunctions::regexpReplace);
 
@@ -70,13 +92,19 @@ final class Signatures {
         row("CURRENT_TIME LOCALTIME", DataType.TIME, CLOCK);
         row("TIMEZONE", DataType.TIMESTAMP, Clocks::timezone);
         row("DATE", (types, call) -> Typed.of(call.arguments().size() == 1 ? DataType.DATE : DataType.UNKNOWN), KEPT);
-        row("EXTRACT", DataType.NUMERIC, Times::extract);
+        row("EXTRACT", DataType.NUMERIC, TimeFunctions::extract);
+        row("DATE_PART", DataType.DOUBLE, TimeFunctions::datePart);
+        row("DATE_TRUNC", DataType.TIMESTAMP, TimeFunctions::truncate);
+        row("MAKE_INTERVAL", DataType.INTERVAL, Intervals::make);
 
-        // Arrays and JSON
-        row("ARRAY", DataType.ARRAY, call -> {
-            call.expressions().arrays.put(call.node(), call.list());
-            call.replace("json_array(" + call.list() + ")");
-        });
+        // Arrays, JSON and rows
+        row("ARRAY", DataType.ARRAY, call -> call.expressions().arrays.construct(call));
+        row("ARRAY_AGG", DataType.ARRAY, ArrayFunctions::aggregate);
+        row("JSON_AGG JSONB_AGG", DataType.JSON, JsonFunctions::aggregate);
+        row("JSON_BUILD_OBJECT JSONB_BUILD_OBJECT", DataType.JSON, JsonFunctions::buildObject);
+        row("JSON_BUILD_ARRAY JSONB_BUILD_ARRAY", DataType.JSON, JsonFunctions::buildArray);
+        row("JSON_ARRAY JSON_OBJECT JSON_GROUP_ARRAY", DataType.UNKNOWN, JsonFunctions::addOffsets);
+        row("GENERATE_SERIES", Series::typeOf, call -> call.expressions().series.translate(call));
 
         // Keys
         row("GEN_RANDOM_UUID UUID_GENERATE_V4 RANDOM_UUID UUIDV4 UUID", DataType.UUID, renamed("uuid4"));
@@ -108,5 +136,16 @@ final class Signatures {
 
     private static Translation renamed(String function) {
         return call -> call.rename(function);
+    }
+
+    /** @param templates for so many arguments, for one more, and so on; see {@link Invocation#fill} */
+    private static Translation sql(int fewest, String... templates) {
+        return call -> {
+            if (call.count() < fewest || call.count() >= fewest + templates.length) {
+                throw Schema.invalid("wrong number of arguments to function "
+                        + call.function().toLowerCase(Locale.ROOT) + "()");
+            }
+            call.fill(templates[call.count() - fewest]);
+        };
     }
 }

@@ -69,7 +69,7 @@ final class Tables {
             return exists(name, path, isConditional);
         } else if (!name.schema().matches("(?i)|" + TEMPORARY)) {
             throw new Refusal(
-                    name.schema() + "." + name.name(),
+                    "Telling " + name.schema() + "." + name.name() + " from a TEMP object",
                     "Lightraft has no schemas, and a TEMP object has this name. Drop that first.");
         }
         return true;

@@ -1,15 +1,30 @@
 package io.lightraft.jdbc.postgres;
 
 import io.lightraft.jdbc.postgres.DataType.Kind;
-import io.lightraft.jdbc.syntax.Expression.Literal;
+import io.lightraft.jdbc.syntax.Fragment;
+import io.lightraft.jdbc.text.SqlNames;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.regex.Pattern;
 
 /** Translates the functions of texts whose SQL depends on their arguments. */
 final class TextFunctions {
+    /** Makes a JSON array of the parts. The separator first becomes a character that JSON doesn't escape. */
+    static final String SPLIT_PART = "CASE WHEN $1 || $2 || $3 NOT NULL THEN coalesce(('[' || replace(json_quote('' ||"
+            + " replace($1, $2, char(64976))), char(64976), '\",\"') || ']') ->> ('$[' || iif($3 < 0, '#' || $3, $3 - 1) || ']'), '') END";
+
+    private static final Pattern GROUP = Pattern.compile("(?<!\\\\)\\((?!\\?)");
+
     private TextFunctions() {}
+
+    /** Returns the SQL for what {@code lpad} and {@code rpad} add to a text. */
+    static String padding(String fill) {
+        return "substr(replace(hex(zeroblob(max($2 - length($1), 0))), '00', " + fill
+                + "), 1, max($2 - length($1), 0))";
+    }
 
     /** Unlike a cast, {@code concat} and {@code concat_ws} write a boolean as one letter. */
     static void concat(Invocation call) throws SQLException {
@@ -26,12 +41,36 @@ final class TextFunctions {
     }
 
     static void substring(Invocation call) throws SQLException {
-        call.keep();
-        if (call.argument(1) instanceof Literal text
-                && text.kind() == Literal.Kind.TEXT
-                && !Casts.isNumber(text.value())) {
+        Optional<String> pattern = call.value(1).text().filter(text -> !Casts.isNumber(text));
+        if (pattern.isPresent() && call.count() == 2) { // it gives the first group, if there is one
+            boolean hasGroup = GROUP.matcher(pattern.get()).find();
+            String whole = "(?s)^.*?(" + (hasGroup ? "?:" : "") + pattern.get() + ").*";
+            Fragment regex = Fragment.plain(SqlNames.literal(whole));
+            call.replace(Fragment.fill(
+                            "CASE WHEN $1 REGEXP $2 THEN regexp_replace($1, $2, '\\1') END",
+                            List.of(call.value(0).fragment(), regex))
+                    .sql());
+        } else if (pattern.isPresent()) {
             throw call.refusal("Write regexp_substr(text, pattern).");
+        } else if (call.node().hasOwnSyntax()) {
+            call.fill(
+                    call.count() == 2
+                            ? "substr($1, max($2, 1))"
+                            : "substr($1, max($2, 1), max($3 + min($2, 1) - 1, 0))");
+        } else {
+            call.keep();
         }
+    }
+
+    /** SQLite takes no separator with DISTINCT, so its commas are marked by a character that Unicode leaves to programs. */
+    static void stringAgg(Invocation call) throws SQLException {
+        if (!call.node().isDistinct() || call.count() != 2) {
+            call.keep();
+            return;
+        }
+        String separator = call.value(1).sql();
+        call.aggregate("group_concat", "char(64976) || " + call.value(0).operand());
+        call.replace("substr(replace(" + call.sql() + ", ',' || char(64976), " + separator + "), 2)");
     }
 
     /** Lightraft's function replaces all matches. To replace only the first, that match takes the rest of the text. */

@@ -35,6 +35,11 @@ final class Types {
     /** Looks up the columns of tables and views. */
     interface Columns {
         Typed typeOf(Names.Stored column) throws SQLException;
+
+        /** Whether a view computes it. */
+        default boolean isComputed(Names.Stored column) throws SQLException {
+            return false;
+        }
     }
 
     /**
@@ -60,6 +65,7 @@ final class Types {
     private final Map<Integer, DataType> parameters;
     private final Nesting nesting = new Nesting();
     private final IdentityHashMap<Expression, Typed> known = new IdentityHashMap<>();
+    private final IdentityHashMap<Reference, Boolean> computedNames = new IdentityHashMap<>();
 
     /**
      * @param dialect SQLITE for the definition of a view, which has been translated
@@ -224,7 +230,7 @@ final class Types {
     private DataType ofOperator(Binary operation) throws SQLException {
         return switch (operation.operator()) {
             case "||" -> ofConcatenation(of(operation.left()), of(operation.right()));
-            case "->" -> DataType.of("JSON");
+            case "->" -> DataType.JSON;
             case "->>" -> DataType.UNKNOWN; // SQLite gives a number as a number
             case "&", "|", "<<", ">>" -> common(of(operation.left()), of(operation.right()));
             case "AT TIME ZONE" -> DataType.TIMESTAMP;
@@ -245,7 +251,16 @@ final class Types {
         Typed left = typed(operation.left());
         Typed right = typed(operation.right());
         String operator = operation.operator();
-        if (left.type.isTemporal() || right.type.isTemporal()) {
+        boolean isLeftMoment = left.type.is(Kind.DATE, Kind.TIMESTAMP) || isUntypedParameter(operation.left());
+        boolean isRightMoment = right.type.is(Kind.DATE, Kind.TIMESTAMP) || isUntypedParameter(operation.right());
+        if (operator.equals("-")
+                && isLeftMoment
+                && isRightMoment
+                && (left.type.is(Kind.TIMESTAMP) || right.type.is(Kind.TIMESTAMP))) {
+            return Typed.of(DataType.INTERVAL);
+        } else if ("+-".contains(operator) && isLeftMoment && right.type.is(Kind.INTERVAL)) {
+            return Typed.of(DataType.TIMESTAMP);
+        } else if (left.type.isTemporal() || right.type.isTemporal()) {
             boolean countsDays = operator.equals("-")
                     && left.type.is(Kind.DATE)
                     && (right.type.is(Kind.DATE) || operation.right().isLiteral(Literal.Kind.TEXT));
@@ -270,6 +285,33 @@ final class Types {
         return new Typed(isExact ? DataType.ofScale(places) : type, OptionalInt.of(places), /* isComputed= */ true);
     }
 
+    private boolean isUntypedParameter(Expression value) throws SQLException {
+        return value.bare() instanceof Parameter && of(value).is(Kind.UNKNOWN);
+    }
+
+    /** Whether a name stands for what a subquery or view computes, so that {@code types=declared} doesn't know its type. */
+    boolean isComputedElsewhere(Reference name) throws SQLException {
+        Boolean answer = computedNames.putIfAbsent(name, false); // for a recursive query
+        if (answer != null) {
+            return answer;
+        }
+        nesting.descend(1);
+        boolean isComputed = false;
+        for (Names.Origin origin :
+                names.resolve(name).map(Names.Column::origins).orElse(List.of())) {
+            if (origin instanceof Names.Selected selected) {
+                isComputed |= selected.value().bare() instanceof Reference inner
+                        ? isComputedElsewhere(inner)
+                        : !(selected.value().bare() instanceof Literal);
+            } else {
+                isComputed |= columns.isComputed((Names.Stored) origin);
+            }
+        }
+        nesting.descend(-1);
+        computedNames.put(name, isComputed);
+        return isComputed;
+    }
+
     /** Whatever number a parameter is, its product with a fraction is one too. */
     private DataType asOperand(Expression value, DataType other) throws SQLException {
         boolean takesOther = value.bare() instanceof Parameter && other.is(Kind.DECIMAL, Kind.FLOAT);
@@ -284,7 +326,8 @@ final class Types {
     }
 
     Typed ofAverage(Call avg) throws SQLException {
-        return Typed.of(common(oneOf(avg.arguments()).type, DataType.NUMERIC));
+        DataType type = oneOf(avg.arguments()).type;
+        return Typed.of(type.is(Kind.INTERVAL) ? type : common(type, DataType.NUMERIC));
     }
 
     Typed ofRemainder(Call mod) throws SQLException {
@@ -304,7 +347,9 @@ final class Types {
 
     Typed ofSum(Call sum) throws SQLException {
         Typed term = oneOf(sum.arguments());
-        if (!term.type.is(Kind.INTEGER)) {
+        if (term.type.is(Kind.INTERVAL)) {
+            return term;
+        } else if (!term.type.is(Kind.INTEGER)) {
             return ifNumber(new Typed(term.type, term.places, /* isComputed= */ true));
         }
         return Typed.of(isLong(term.type) ? DataType.LONG_SUM : DataType.BIGINT);
@@ -347,6 +392,8 @@ final class Types {
             return Stream.of(DataType.DATE, DataType.TIME, DataType.TIMESTAMP)
                     .filter(type -> Times.format(type).equals("'" + format.value() + "'"))
                     .findFirst();
+        } else if (JsonFunctions.isTypedNull(call)) {
+            return Optional.of(DataType.JSON);
         } else if (call.function().equals("SUBSTR")
                 && arguments.size() == 3
                 && of(arguments.get(0)).is(Kind.TIMESTAMP)) {

@@ -42,30 +42,50 @@ public final class Untranslated {
     }
 
     private static final List<Construct> CONSTRUCTS = List.of(
-            new Construct("DISTINCT ON", "Keep the rows for which row_number() OVER (PARTITION BY …) is 1."),
             new Construct("(JOIN|,) LATERAL", "Use a subquery for each column, or json_each."),
             new Construct("AS \\( (INSERT|UPDATE|DELETE)", "Run it as a statement of its own."),
-            new Construct("ON CONFLICT ON CONSTRAINT", "List the key's columns: ON CONFLICT (a, b)."),
             new Construct("MERGE INTO", "Write INSERT … ON CONFLICT (key) DO UPDATE."),
             new Construct("LAST_VALUE FROM", "Write currval('name') for the last value of a sequence."),
             new Construct("START TRANSACTION", "Write BEGIN."),
-            new Construct("FETCH (FIRST|NEXT)", "Write LIMIT."),
-            new Construct("ILIKE", "Write lower(x) LIKE lower(pattern)."),
-            new Construct("@ >|< @", "Compare the values that ->> or json_each give."),
+            new Construct("LOCK TABLE|LOCK \\S+ IN", "Lock the rows with SELECT … FOR UPDATE."),
+            new Construct("WITH TIES", "Keep the rows for which rank() OVER (ORDER BY …) is low enough."),
+            new Construct("WITH ORDINALITY", "Select row_number() OVER (), or the key of json_each."),
+            new Construct("WITHIN GROUP", "Write percentile_cont(x, 0.5), percentile_disc(x, 0.5) or median(x)."),
+            new Construct("GROUPING SETS|(ROLLUP|CUBE) \\(", "Join a query for each grouping with UNION ALL."),
+            new Construct("(INTERSECT|EXCEPT) ALL", "Leave out ALL, or write EXISTS or NOT EXISTS."),
+            new Construct("TABLESAMPLE", "Write WHERE random() < 0.1."),
+            new Construct("BETWEEN SYMMETRIC", "Write BETWEEN least(a, b) AND greatest(a, b)."),
+            new Construct("OVERLAPS", "Write start1 < end2 AND start2 < end1."),
+            new Construct("EXPLAIN (ANALYZE|VERBOSE|\\()", "Write EXPLAIN QUERY PLAN."),
+            new Construct("(LISTEN|NOTIFY)|PG_NOTIFY \\(", "Read the change feed, as @OnChange does."),
+            new Construct("REFRESH MATERIALIZED", "Use a view, or fill a table with INSERT … SELECT."),
+            new Construct("@ @|(TO_|PLAINTO_|WEBSEARCH_TO_)TS(VECTOR|QUERY) \\(", "Search an FTS5 table with MATCH."),
+            new Construct("@ >|< @|& &", "Compare the values that ->> or json_each give, or write x = ANY(array)."),
+            new Construct("# >>?|# -", "Write a path, as in doc ->> '$.a.b' or json_remove(doc, '$.a.b')."),
+            new Construct("\\? \\?|\\? [|&]", "Test a key with doc -> 'key' IS NOT NULL."),
+            new Construct("\\^", "Write power(x, y)."),
             new Construct("UNIQUE USING INDEX|KEY USING INDEX", "Drop the index, and list the key's columns."),
-            Construct.call("GREATEST|LEAST", "Write max(a, b) or min(a, b), which give NULL if one value is NULL."),
-            Construct.call("LEFT|RIGHT|SPLIT_PART|LPAD|RPAD", "Use substr, instr or regexp_substr."),
-            Construct.call("STRPOS", "Write instr(text, part)."),
-            Construct.call("DATE_TRUNC", "Write date(x, 'start of month'), or use strftime."),
-            Construct.call("DATE_PART|TO_CHAR|FORMATDATETIME", "Use extract or strftime."),
-            Construct.call("TO_DATE|TO_TIMESTAMP|PARSEDATETIME", "Cast a text in ISO 8601, as in '2026-03-01'::date."),
+            Construct.call("FORMATDATETIME", "Use to_char or strftime."),
+            Construct.call(
+                    "TO_DATE|TO_TIMESTAMP|PARSEDATETIME|MAKE_DATE|MAKE_TIMESTAMP",
+                    "Cast a text in ISO 8601, as in '2026-03-01'::date."),
             Construct.call("DATEADD|TIMESTAMPADD", "Add an interval, as in x + n * INTERVAL '1 day'."),
-            Construct.call("AGE|DATEDIFF", "Write unixepoch(x) - unixepoch(y)."),
-            Construct.call("UNNEST|ARRAY_AGG|JSONB_[A-Z_]+", "Use SQLite's JSON functions, such as json_each."),
+            Construct.call("AGE|DATEDIFF", "Subtract two dates, or write extract(epoch FROM x - y)."),
+            Construct.call("OVERLAY", "Join the parts with substr and ||."),
+            Construct.call("PG_(TRY_)?ADVISORY_[A-Z_]+", "Lock a row of a table with SELECT … FOR UPDATE."),
+            Construct.call(
+                    "UNNEST|CARDINALITY|ARRAY_(?!AGG)[A-Z_]+|STRING_TO_ARRAY",
+                    "Arrays are JSON: use json_each or json_array_length."),
+            Construct.call(
+                    "JSONB_(?!AGG|BUILD)[A-Z_]+|(ROW_)?TO_JSONB?|JSON_(ARRAY_ELEMENTS|OBJECT_)[A-Z_]*",
+                    "Use json_build_object, or SQLite's JSON functions, such as json_each."),
             Construct.call("MD5|CRYPT|DIGEST", "Compute the hash beforehand, or use sha256."),
-            // These come last, because they are translated in a CHECK.
-            new Construct("SIMILAR TO|!?~\\*?", "Write REGEXP."),
-            new Construct("(=|<>|!=) (ANY|ALL) \\(", "Write IN or NOT IN, with json_each for an array."));
+            new Construct("SIMILAR TO", "Write ~ with a regular expression."),
+            new Construct("(<|<=|>|>=) (ANY|SOME|ALL) \\(", "Compare with min or max of the values."),
+            new Construct("I?LIKE (ANY|ALL) \\(", "Join a LIKE for each pattern with OR or AND."),
+            new Construct("(= ALL|= SOME|(<>|!=) ANY) \\(", "Write = ANY, <> ALL, or EXISTS."),
+            new Construct("SELECT (\\S+ ){1,2}INTO", "Write CREATE TABLE … AS SELECT."),
+            new Construct("SHOW \\S+", "Settings can't be read. Leave the statement out."));
 
     private Untranslated() {}
 

@@ -33,6 +33,12 @@ record Value(Fragment fragment, DataType type) {
         return onlyToken(SqlScanner.Kind.PARAMETER).isPresent();
     }
 
+    /** Whether it is a date or timestamp, or a parameter that may be one. */
+    boolean isMoment() {
+        return type.is(DataType.Kind.DATE, DataType.Kind.TIMESTAMP)
+                || (type.is(DataType.Kind.UNKNOWN) && isParameter());
+    }
+
     boolean isNull() {
         return sql().equalsIgnoreCase("NULL");
     }

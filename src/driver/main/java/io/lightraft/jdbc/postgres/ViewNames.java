@@ -76,7 +76,9 @@ final class ViewNames {
     }
 
     private Refusal wouldChange(String column) {
-        return new Refusal(column, "It would change the meaning of " + view.description() + ". Drop that first.");
+        return new Refusal(
+                "Adding or renaming the column " + column,
+                "It would change the meaning of " + view.description() + ". Drop that first.");
     }
 
     /** Keeps the new column from capturing a name. */

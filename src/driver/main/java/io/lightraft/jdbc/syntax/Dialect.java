@@ -28,6 +28,7 @@ public enum Dialect {
             case "=", "==", "<>", "!=" -> 5;
             case "<", "<=", ">", ">=" -> 6;
             case "BETWEEN", "IN", "LIKE", "GLOB", "REGEXP", "MATCH" -> isSqlite ? 5 : 7;
+            case "ILIKE" -> isSqlite ? NONE : 7;
             case "&", "|", "<<", ">>", "~", "~*", "!~", "!~*" -> 8;
             case "+", "-" -> 9;
             case "*", "/", "%" -> 10;

@@ -105,7 +105,7 @@ public sealed interface Expression extends Syntax {
     /**
      * A match with a pattern.
      *
-     * @param operator LIKE, GLOB, REGEXP or MATCH
+     * @param operator LIKE, ILIKE, GLOB, REGEXP or MATCH
      */
     record Like(
             Span span,
@@ -188,7 +188,8 @@ public sealed interface Expression extends Syntax {
 
     /**
      * Also what has a syntax of its own: CURRENT_DATE and its kin, {@code ARRAY[…]}, {@code ANY (…)}, H2's NEXT VALUE
-     * FOR as NEXTVAL, TRIM with a side as BTRIM, LTRIM or RTRIM, and EXTRACT, whose field is its first argument.
+     * FOR as NEXTVAL, TRIM with a side as BTRIM, LTRIM or RTRIM, SUBSTRING with FROM, POSITION, and EXTRACT, whose field is
+     * its first argument. A named argument is a {@link Binary} with {@code =>}, after its name as a text.
      *
      * @param function in upper case
      * @param modifiers the expressions in its ORDER BY, FILTER and OVER
@@ -199,11 +200,17 @@ public sealed interface Expression extends Syntax {
             Span nameSpan,
             List<Expression> arguments,
             List<Expression> modifiers,
+            boolean isDistinct,
             boolean isWindow)
             implements Expression {
         @Override
         public List<Syntax> children() {
             return Children.of(arguments, modifiers);
+        }
+
+        /** Whether it has keywords in the place of commas, or no parentheses. */
+        public boolean hasOwnSyntax() {
+            return nameSpan.equals(span);
         }
 
         /** Returns the arguments of which it returns one as it is. Empty for a function that computes its result. */

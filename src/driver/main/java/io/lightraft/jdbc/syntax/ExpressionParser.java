@@ -17,6 +17,7 @@ import io.lightraft.jdbc.syntax.Expression.Subquery;
 import io.lightraft.jdbc.syntax.Expression.Unary;
 import io.lightraft.jdbc.syntax.SqlScanner.Kind;
 import io.lightraft.jdbc.syntax.Syntax.Item;
+import io.lightraft.jdbc.syntax.Syntax.SortTerm;
 import io.lightraft.jdbc.syntax.Syntax.Table;
 import io.lightraft.jdbc.syntax.TokenReader.Token;
 import java.sql.SQLException;
@@ -33,6 +34,7 @@ final class ExpressionParser {
     private final StatementParser statements;
     private final ParameterNumbers numbers = new ParameterNumbers();
     final List<Parameter> parameters = new ArrayList<>();
+    final List<SortTerm> sortTerms = new ArrayList<>();
 
     ExpressionParser(String sql, TokenReader in, Dialect dialect, StatementParser statements) {
         this.sql = sql;
@@ -59,7 +61,7 @@ final class ExpressionParser {
     }
 
     private String operator() {
-        if (in.sees("NOT") && in.seesAny(1, "BETWEEN", "IN", "LIKE", "GLOB", "REGEXP", "MATCH", "NULL")) {
+        if (in.sees("NOT") && in.seesAny(1, "BETWEEN", "IN", "LIKE", "ILIKE", "GLOB", "REGEXP", "MATCH", "NULL")) {
             return in.word(1).equals("NULL") ? "NOTNULL" : in.word(1);
         }
         return in.sees("AT") && in.word(1).equals("TIME") ? "AT TIME ZONE" : in.word(0);
@@ -95,7 +97,7 @@ final class ExpressionParser {
                 in.descend(-1);
                 return new In(in.since(start), left, isNegated, set);
             }
-            case "LIKE", "GLOB", "REGEXP", "MATCH" -> {
+            case "LIKE", "ILIKE", "GLOB", "REGEXP", "MATCH" -> {
                 Expression pattern = above(level);
                 Optional<Expression> escape = in.after("ESCAPE", () -> above(level));
                 return new Like(in.since(start), left, isNegated, operator, pattern, escape);
@@ -252,6 +254,12 @@ final class ExpressionParser {
             return special(start, "EXTRACT", List.of(field, moment));
         } else if (dialect == Dialect.POSTGRESQL && seesTrimmedSide()) {
             return trim();
+        } else if (dialect == Dialect.POSTGRESQL && in.accept("POSITION", "(")) {
+            Expression part = above(dialect.precedence("IN"));
+            in.expect("IN");
+            Expression text = expression();
+            in.expect(")");
+            return special(start, "POSITION", List.of(part, text));
         } else if (in.accept("NEXT", "VALUE", "FOR")) {
             Name sequence = in.qualifiedName();
             return sequenceCall(start, "NEXTVAL", sequence.text(), sequence.whole());
@@ -305,7 +313,7 @@ final class ExpressionParser {
     }
 
     private Call special(int start, String function, List<Expression> arguments) {
-        return new Call(in.since(start), function, in.since(start), arguments, List.of(), false);
+        return new Call(in.since(start), function, in.since(start), arguments, List.of(), false, false);
     }
 
     private Call sequenceCall(int start, String function, String sequence, Span place) {
@@ -371,15 +379,19 @@ final class ExpressionParser {
     Call call(Name name) throws SQLException {
         List<Expression> arguments = new ArrayList<>();
         List<Expression> modifiers = new ArrayList<>();
+        boolean isDistinct = false;
         if ((name.is("ANY") || name.is("ALL")) && in.seesAny(1, "SELECT", "WITH", "VALUES")) {
             arguments.add(parenthesized());
         } else {
             in.expect("(");
-            in.acceptAny("DISTINCT", "ALL");
+            isDistinct = !in.accept("ALL") && in.accept("DISTINCT");
             if (!in.sees(")")) {
                 do {
-                    arguments.add(expression());
+                    arguments.add(argument());
                 } while (in.accept(","));
+            }
+            if (dialect == Dialect.POSTGRESQL && name.is("SUBSTRING") && arguments.size() == 1 && !in.sees(")")) {
+                return substring(name.whole().start(), arguments.get(0));
             }
             order().forEach(term -> modifiers.add(term.value()));
             in.expect(")");
@@ -394,7 +406,31 @@ final class ExpressionParser {
         } else if (isWindow) {
             in.name();
         }
-        return new Call(in.since(name.whole().start()), name.key(), name.whole(), arguments, modifiers, isWindow);
+        return new Call(
+                in.since(name.whole().start()), name.key(), name.whole(), arguments, modifiers, isDistinct, isWindow);
+    }
+
+    private Expression argument() throws SQLException {
+        if (dialect == Dialect.SQLITE
+                || !in.seesName(0)
+                || !in.word(1).equals("=")
+                || !in.word(2).equals(">")) {
+            return expression();
+        }
+        Literal name = literal(Literal.Kind.TEXT, in.word(0));
+        Span arrow = in.next().span().through(in.next().span());
+        Expression value = expression();
+        return new Binary(in.since(name.span().start()), name, "=>", arrow, value);
+    }
+
+    /** Reads the rest of {@code substring(text FROM 2 FOR 3)}. */
+    private Call substring(int start, Expression text) throws SQLException {
+        List<Expression> arguments = new ArrayList<>(List.of(text));
+        Optional<Expression> from = in.after("FROM", this::expression);
+        from.ifPresent(arguments::add);
+        in.after("FOR", this::expression).ifPresent(arguments::add);
+        in.expect(")");
+        return special(start, from.isPresent() ? "SUBSTRING" : "LEFT", arguments);
     }
 
     /** Reads the definition of a window, and returns its expressions. */
@@ -426,15 +462,19 @@ final class ExpressionParser {
 
     /** Reads ORDER BY, if it follows. */
     List<Item> order() throws SQLException {
-        return in.accept("ORDER", "BY") ? in.list(this::term) : List.of();
+        List<SortTerm> terms = in.accept("ORDER", "BY") ? in.list(this::term) : List.of();
+        sortTerms.addAll(terms);
+        return terms.stream().map(SortTerm::item).toList();
     }
 
-    Item term() throws SQLException {
+    SortTerm term() throws SQLException {
         Expression value = expression();
-        in.acceptAny("ASC", "DESC");
-        if (in.accept("NULLS")) {
+        boolean isDescending = !in.accept("ASC") && in.accept("DESC");
+        boolean placesNulls = in.accept("NULLS");
+        if (placesNulls) {
             in.next();
         }
-        return new Item(in.since(value.span().start()), value, Optional.empty());
+        return new SortTerm(
+                new Item(in.since(value.span().start()), value, Optional.empty()), isDescending, placesNulls);
     }
 }

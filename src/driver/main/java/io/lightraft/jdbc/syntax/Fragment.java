@@ -1,7 +1,11 @@
 package io.lightraft.jdbc.syntax;
 
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The SQL of an expression, and what that allows for building SQL that needs its value several times. */
 public record Fragment(String sql, Traits traits) {
@@ -29,6 +33,8 @@ public record Fragment(String sql, Traits traits) {
 
     /** Repeating only what is this short keeps the result linear in the text, however deeply it is nested. */
     private static final int MAX_REPEATED_CHARS = 500;
+
+    private static final Pattern HOLE = Pattern.compile("\\$([1-9]\\d*)");
 
     /** What is pinned has to be repeated, and grows with each level. */
     private static final int MAX_PINNED_CHARS = 100_000;
@@ -60,14 +66,52 @@ public record Fragment(String sql, Traits traits) {
     public Fragment let(UnaryOperator<String> expression) throws SQLException {
         if (needsName()) {
             return new Fragment("(SELECT " + expression.apply("value_") + " FROM " + asTable() + ")", traits);
-        } else if (traits.isVolatile || sql.length() > MAX_PINNED_CHARS) {
+        }
+        return new Fragment(expression.apply(copy()), traits);
+    }
+
+    private String copy() throws SQLException {
+        if (traits.isVolatile || sql.length() > MAX_PINNED_CHARS) {
             throw new SQLException(
                     "Cannot convert " + sql.substring(0, Math.min(sql.length(), 80))
                             + ": in a table or index, and around count(*) or a window function, a value must not be"
                             + " random, and conversions can be nested only a few times. Compute the inner part in a subquery or a column.",
                     SyntaxTree.TOO_COMPLEX);
         }
-        return new Fragment(expression.apply("(" + sql + ")"), traits);
+        return "(" + sql + ")";
+    }
+
+    /** Like {@link #let}, for several values. They take the places of {@code $1}, {@code $2} and so on. */
+    public static Fragment fill(String template, List<Fragment> values) throws SQLException {
+        Traits all = values.stream().map(Fragment::traits).reduce(Traits.PLAIN, Traits::and);
+        List<String> holes =
+                HOLE.matcher(template).results().map(hole -> hole.group(1)).toList();
+        List<String> uses = new ArrayList<>();
+        List<String> named = new ArrayList<>();
+        for (Fragment value : values) {
+            String number = String.valueOf(uses.size() + 1);
+            if (holes.indexOf(number) == holes.lastIndexOf(number)) {
+                uses.add("(" + value.sql + ")");
+            } else if (value.needsName() && !all.isPinned) {
+                uses.add("value_" + number);
+                named.add(value.sql + " AS value_" + number);
+            } else {
+                uses.add(value.copy());
+            }
+        }
+        String sql = HOLE.matcher(template)
+                .replaceAll(hole -> Matcher.quoteReplacement(uses.get(Integer.parseInt(hole.group(1)) - 1)));
+        String anchor = all.anchor.isEmpty() ? "" : ", " + all.anchor;
+        return new Fragment(
+                named.isEmpty()
+                        ? sql
+                        : "(SELECT " + sql + " FROM (SELECT " + String.join(", ", named) + anchor + " LIMIT 1))",
+                all);
+    }
+
+    /** Returns an expression in which this one takes the place of {@code $1}. */
+    public Fragment in(String template) throws SQLException {
+        return fill(template, List.of(this));
     }
 
     /**

@@ -83,6 +83,9 @@ public final class Names {
 
     private static final String EXCLUDED = "EXCLUDED";
 
+    /** No build of SQLite takes more. Stars that double at each level would otherwise fill the heap. */
+    private static final int MAX_COLUMNS = 32_767;
+
     private final Syntax root;
     private final Nesting nesting = new Nesting();
     private final Tables catalog;
@@ -174,21 +177,23 @@ public final class Names {
                 Scope withoutAliases = new Scope(outer);
                 withoutAliases.relations.addAll(scope.relations);
                 visit(select.items(), withoutAliases);
-                visit(Children.of(select.where(), select.grouping()), scope);
+                visit(Children.of(select.distinctKeys(), select.where(), select.grouping()), scope);
+                select.distinctKeys().forEach(key -> preferAlias(key, scope));
             } else {
                 visit(arm.children(), outer);
             }
         }
         Scope first = arms.get(0);
-        for (Item term : query.order()) {
-            if (term.value() instanceof Reference reference
-                    && reference.name().qualifier().isEmpty()) {
-                Optional.ofNullable(first.aliases.get(reference.name().key()))
-                        .ifPresent(item -> orderedBy.put(reference, item));
-            }
-        }
+        query.order().forEach(term -> preferAlias(term.value(), first));
         visit(query.order(), first);
         visit(query.limit(), outer);
+    }
+
+    private void preferAlias(Expression term, Scope scope) {
+        if (term instanceof Reference reference && reference.name().qualifier().isEmpty()) {
+            Optional.ofNullable(scope.aliases.get(reference.name().key()))
+                    .ifPresent(item -> orderedBy.put(reference, item));
+        }
     }
 
     private Scope enterWrite(Table table, Optional<From> from, Scope outer, List<Item> returning) {
@@ -266,6 +271,20 @@ public final class Names {
             alias = table.isEmpty() ? scope.aliases.get(key) : null;
         }
         return Optional.ofNullable(alias).map(item -> new Column(key, List.of(new Selected(item.value()))));
+    }
+
+    /** Returns the columns of the table that a name means, as in {@code json_agg(t)}; none if it means a column. */
+    public List<Column> row(Reference reference) throws SQLException {
+        boolean mayBeTable =
+                reference.name().qualifier().isEmpty() && resolve(reference).isEmpty();
+        for (Scope scope = scopes.get(reference); mayBeTable && scope != null; scope = scope.outer) {
+            for (Relation relation : scope.relations) {
+                if (relation.alias.equals(reference.name().key())) {
+                    return columns(relation.source);
+                }
+            }
+        }
+        return List.of();
     }
 
     /** Whether a name stands for an expression that its own query selects. */
@@ -395,6 +414,11 @@ public final class Names {
             }
         } else if (rows instanceof Row row) {
             row.items().forEach(value -> found.add(selected("column" + (found.size() + 1), value)));
+        } else if (rows instanceof Derived derived
+                && derived.rows() instanceof Call series
+                && series.function().equals("GENERATE_SERIES")) {
+            Column values = selected(derived.alias().map(Name::text).orElse(label(series)), series);
+            found.addAll(renamed(List.of(values), derived.columns()));
         } else if (rows instanceof Derived derived) {
             found.addAll(renamed(columns(derived.rows()), derived.columns()));
         } else if (rows instanceof Create create) {
@@ -410,6 +434,11 @@ public final class Names {
             for (Syntax child : rows.children()) {
                 if (child instanceof Item item) {
                     found.addAll(item.value() instanceof Star star ? expand(star) : List.of(selected(item)));
+                }
+                if (found.size() > MAX_COLUMNS) {
+                    throw new SQLException(
+                            "The query has too many columns. List those that you need in place of *.",
+                            SyntaxTree.TOO_COMPLEX);
                 }
             }
         }

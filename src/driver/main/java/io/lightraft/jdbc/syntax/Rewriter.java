@@ -27,7 +27,8 @@ public final class Rewriter {
     private static final Set<String> AGGREGATES =
             Set.of(("COUNT SUM TOTAL AVG GROUP_CONCAT STRING_AGG JSON_GROUP_ARRAY JSON_GROUP_OBJECT JSONB_GROUP_ARRAY"
                             + " JSONB_GROUP_OBJECT MEDIAN PERCENTILE PERCENTILE_CONT PERCENTILE_DISC MODE STDEV VARIANCE"
-                            + " LOWER_QUARTILE UPPER_QUARTILE BM25 HIGHLIGHT SNIPPET")
+                            + " LOWER_QUARTILE UPPER_QUARTILE BM25 HIGHLIGHT SNIPPET BOOL_AND BOOL_OR EVERY ARRAY_AGG"
+                            + " JSON_AGG JSONB_AGG")
                     .split(" "));
 
     /** Each level that is replaced copies all within it. This bounds the work for a text that is nested to the limit. */
@@ -165,6 +166,13 @@ public final class Rewriter {
             }
         }
         return false;
+    }
+
+    /** Whether a SELECT combines its rows into one, if it has no GROUP BY. */
+    public static boolean selectsAggregate(Syntax.Select select) {
+        return select.items().stream()
+                .flatMap(item -> item.insideOut(inner -> !(inner instanceof Subquery)).stream())
+                .anyMatch(node -> node instanceof Call call && !call.isWindow() && isAggregate(call));
     }
 
     private static boolean isAggregate(Call call) {

@@ -8,11 +8,13 @@ import io.lightraft.jdbc.syntax.Syntax.Create;
 import io.lightraft.jdbc.syntax.Syntax.Definition;
 import io.lightraft.jdbc.syntax.Syntax.Delete;
 import io.lightraft.jdbc.syntax.Syntax.Derived;
+import io.lightraft.jdbc.syntax.Syntax.DistinctOn;
 import io.lightraft.jdbc.syntax.Syntax.From;
 import io.lightraft.jdbc.syntax.Syntax.Insert;
 import io.lightraft.jdbc.syntax.Syntax.Item;
 import io.lightraft.jdbc.syntax.Syntax.Join;
 import io.lightraft.jdbc.syntax.Syntax.NamedQuery;
+import io.lightraft.jdbc.syntax.Syntax.Page;
 import io.lightraft.jdbc.syntax.Syntax.Query;
 import io.lightraft.jdbc.syntax.Syntax.Select;
 import io.lightraft.jdbc.syntax.Syntax.Table;
@@ -28,10 +30,12 @@ import java.util.Optional;
 final class StatementParser {
 
     private final TokenReader in;
+    private final Dialect dialect;
     final ExpressionParser expressions;
 
     StatementParser(String sql, TokenReader in, Dialect dialect) {
         this.in = in;
+        this.dialect = dialect;
         expressions = new ExpressionParser(sql, in, dialect, this);
     }
 
@@ -110,9 +114,54 @@ final class StatementParser {
         skipLocks();
         List<Item> order = expressions.order();
         skipLocks();
-        List<Expression> limit = limit();
+        List<Expression> limit = new ArrayList<>();
+        Optional<Page> page = page(limit);
         skipLocks();
-        return new Query(in.since(start), with, arms, operators, order, limit);
+        return new Query(in.since(start), with, arms, operators, order, limit, page);
+    }
+
+    /** Reads LIMIT, OFFSET and FETCH in any order, and adds their values to a list. Returns empty for SQLite's form. */
+    private Optional<Page> page(List<Expression> values) throws SQLException {
+        int start = in.start();
+        Optional<Expression> count = Optional.empty();
+        Optional<Expression> offset = Optional.empty();
+        if (in.sees("LIMIT") && !seesNoLimit()) {
+            values.addAll(limit());
+            if (values.size() != 2 || dialect == Dialect.SQLITE || !in.acceptAny("ROW", "ROWS")) {
+                return Optional.empty();
+            }
+            return Optional.of(
+                    new Page(in.since(start), Optional.of(values.get(0)), Optional.of(values.get(1)), false));
+        }
+        boolean hasCount = false;
+        boolean isOneRow = false;
+        while (in.seesPage() || (in.sees("LIMIT") && !hasCount)) {
+            if (offset.isEmpty() && in.accept("OFFSET")) {
+                offset = Optional.of(expressions.expression());
+                values.add(offset.get());
+                in.acceptAny("ROW", "ROWS");
+                continue;
+            } else if (hasCount || in.sees("OFFSET")) {
+                throw new TokenReader.Mismatch();
+            }
+            hasCount = true;
+            if (in.accept("LIMIT")) {
+                count = in.acceptAny("ALL", "NULL") ? Optional.empty() : Optional.of(expressions.expression());
+            } else {
+                in.expect("FETCH", in.word(1));
+                isOneRow = in.seesAny(0, "ROW", "ROWS");
+                count = isOneRow ? Optional.empty() : Optional.of(expressions.expression());
+                in.expect(in.sees("ROW") ? "ROW" : "ROWS", "ONLY");
+            }
+            count.ifPresent(values::add);
+        }
+        return hasCount || offset.isPresent()
+                ? Optional.of(new Page(in.since(start), count, offset, isOneRow))
+                : Optional.empty();
+    }
+
+    private boolean seesNoLimit() {
+        return dialect == Dialect.POSTGRESQL && in.seesAny(1, "ALL", "NULL");
     }
 
     private List<Expression> limit() throws SQLException {
@@ -160,12 +209,15 @@ final class StatementParser {
     private Select select() throws SQLException {
         int start = in.start();
         in.expect("SELECT");
+        Optional<DistinctOn> distinctOn = distinctOn();
         boolean isDistinct = !in.accept("ALL") && in.accept("DISTINCT");
         List<Item> items = in.sees("FROM") ? List.of() : in.list(this::item);
         Optional<From> from = in.after("FROM", this::from);
         Optional<Expression> where = where();
         List<Expression> grouping = new ArrayList<>();
+        Select.Groups groups = in.sees("HAVING") ? Select.Groups.ONE : Select.Groups.NONE;
         if (in.accept("GROUP", "BY")) {
+            groups = Select.Groups.BY_TERMS;
             grouping.addAll(in.list(expressions::expression));
         }
         in.after("HAVING", expressions::expression).ifPresent(grouping::add);
@@ -176,7 +228,16 @@ final class StatementParser {
                 grouping.addAll(expressions.window());
             } while (in.accept(","));
         }
-        return new Select(in.since(start), isDistinct, items, from, where, grouping);
+        return new Select(in.since(start), isDistinct, distinctOn, items, from, where, grouping, groups);
+    }
+
+    private Optional<DistinctOn> distinctOn() throws SQLException {
+        int start = in.start();
+        if (dialect == Dialect.SQLITE || !in.accept("DISTINCT", "ON")) {
+            return Optional.empty();
+        }
+        List<Expression> keys = row().items();
+        return Optional.of(new DistinctOn(in.since(start), keys));
     }
 
     private Item item() throws SQLException {
@@ -299,20 +360,30 @@ final class StatementParser {
     private Upsert upsert() throws SQLException {
         int start = in.start();
         in.expect("ON", "CONFLICT");
+        Optional<Name> constraint = constraintOfUpsert();
         List<Expression> target = in.sees("(") ? indexed() : List.of();
         if (in.accept("DO", "NOTHING")) {
-            return new Upsert(in.since(start), target, List.of(), Optional.empty());
+            return new Upsert(in.since(start), target, constraint, List.of(), Optional.empty());
         }
         in.expect("DO", "UPDATE", "SET");
         List<Assignment> assignments = in.list(this::assignment);
         Optional<Expression> where = where();
-        return new Upsert(in.since(start), target, assignments, where);
+        return new Upsert(in.since(start), target, constraint, assignments, where);
+    }
+
+    private Optional<Name> constraintOfUpsert() throws SQLException {
+        int start = in.start();
+        if (dialect == Dialect.SQLITE || !in.accept("ON", "CONSTRAINT")) {
+            return Optional.empty();
+        }
+        Name name = in.name();
+        return Optional.of(new Name(name.text(), "", name.span(), in.since(start)));
     }
 
     /** Reads the terms and the condition of an index. */
     private List<Expression> indexed() throws SQLException {
         in.expect("(");
-        List<Expression> values = in.list(() -> expressions.term().value());
+        List<Expression> values = in.list(() -> expressions.term().item().value());
         in.expect(")");
         where().ifPresent(values::add);
         return values;
@@ -406,7 +477,7 @@ final class StatementParser {
                 || in.seesAny(in.sees("NOT") ? 1 : 0, "DEFERRABLE")
                 || (in.sees("NOT") && in.word(1).equals("NULL"));
         List<Syntax> parts =
-                isConstraint ? constraint() : List.of(expressions.term().value());
+                isConstraint ? constraint() : List.of(expressions.term().item().value());
         return new Definition(in.since(start), parts);
     }
 

@@ -68,6 +68,7 @@ public sealed interface Syntax
      * @param operators those three words, one before each arm but the first
      * @param order the terms of ORDER BY
      * @param limit the values of LIMIT and OFFSET
+     * @param page present if they are written in a way that SQLite lacks
      */
     record Query(
             Span span,
@@ -75,13 +76,23 @@ public sealed interface Syntax
             List<Syntax> arms,
             List<String> operators,
             List<Item> order,
-            List<Expression> limit)
+            List<Expression> limit,
+            Optional<Page> page)
             implements Syntax {
         @Override
         public List<Syntax> children() {
             return Children.of(with, arms, order, limit);
         }
     }
+
+    /** FETCH FIRST, LIMIT ALL, or an OFFSET that stands first or alone. */
+    record Page(Span span, Optional<Expression> count, Optional<Expression> offset, boolean isOneRow) {}
+
+    /** A term of an ORDER BY, also of a window's or an aggregate's. */
+    record SortTerm(Item item, boolean isDescending, boolean placesNulls) {}
+
+    /** @param span from DISTINCT to the closing parenthesis */
+    record DistinctOn(Span span, List<Expression> keys) {}
 
     /** A query of a WITH clause. */
     record NamedQuery(Span span, boolean isRecursive, Name name, List<Name> columns, Query query) implements Syntax {
@@ -99,14 +110,27 @@ public sealed interface Syntax
     record Select(
             Span span,
             boolean isDistinct,
+            Optional<DistinctOn> distinctOn,
             List<Item> items,
             Optional<From> from,
             Optional<Expression> where,
-            List<Expression> grouping)
+            List<Expression> grouping,
+            Groups groups)
             implements Syntax {
+        public enum Groups {
+            NONE,
+            BY_TERMS,
+            /** There is a HAVING without GROUP BY. */
+            ONE
+        }
+
         @Override
         public List<Syntax> children() {
-            return Children.of(items, from, where, grouping);
+            return Children.of(distinctKeys(), items, from, where, grouping);
+        }
+
+        public List<Expression> distinctKeys() {
+            return distinctOn.map(DistinctOn::keys).orElse(List.of());
         }
     }
 
@@ -192,8 +216,14 @@ public sealed interface Syntax
      * An ON CONFLICT clause.
      *
      * @param target the terms and the condition of the index that ON CONFLICT names
+     * @param constraint its whole place includes ON CONSTRAINT
      */
-    record Upsert(Span span, List<Expression> target, List<Assignment> assignments, Optional<Expression> where)
+    record Upsert(
+            Span span,
+            List<Expression> target,
+            Optional<Name> constraint,
+            List<Assignment> assignments,
+            Optional<Expression> where)
             implements Syntax {
         @Override
         public List<Syntax> children() {

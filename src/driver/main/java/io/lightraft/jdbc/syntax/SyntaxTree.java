@@ -13,7 +13,12 @@ import java.util.Optional;
  * @param reservedNames the names that SQLite takes for keywords unless they are quoted
  */
 public record SyntaxTree(
-        String sql, Syntax root, List<Syntax> nodes, List<Parameter> parameters, List<Span> reservedNames) {
+        String sql,
+        Syntax root,
+        List<Syntax> nodes,
+        List<Parameter> parameters,
+        List<Span> reservedNames,
+        List<Syntax.SortTerm> sortTerms) {
 
     /** How deeply parentheses, calls and CASE may be nested. A chain such as {@code a OR b OR c} is one level. */
     public static final int MAX_DEPTH = 1_000;
@@ -43,7 +48,12 @@ public record SyntaxTree(
         try {
             Syntax root = isDefinition ? parser.definition() : parser.statement();
             return Optional.of(new SyntaxTree(
-                            sql, root, root.insideOut(any -> true), parser.expressions.parameters, in.reservedNames))
+                            sql,
+                            root,
+                            root.insideOut(any -> true),
+                            parser.expressions.parameters,
+                            in.reservedNames,
+                            parser.expressions.sortTerms))
                     .filter(tree -> in.isAtEnd());
         } catch (TokenReader.Mismatch e) {
             return Optional.empty();

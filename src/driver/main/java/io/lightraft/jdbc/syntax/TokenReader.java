@@ -39,10 +39,12 @@ final class TokenReader {
 
     private final List<Token> tokens = new ArrayList<>();
     final List<Span> reservedNames = new ArrayList<>();
+    private final Dialect dialect;
     private final Nesting nesting = new Nesting();
     private int at;
 
     TokenReader(String sql, Dialect dialect) {
+        this.dialect = dialect;
         SqlScanner scanner = new SqlScanner(sql, dialect, 0);
         do {
             scanner.next();
@@ -189,9 +191,18 @@ final class TokenReader {
     private boolean seesClause() {
         return JOINS.contains(word(0))
                 || seesLock()
+                || seesPage()
                 || (sees("INDEXED") && word(1).equals("BY"))
                 || (sees("WINDOW") && word(2).equals("AS"))
                 || (sees("OVERRIDING") && word(2).equals("VALUE"));
+    }
+
+    /** To SQLite, OFFSET and FETCH are names here. */
+    boolean seesPage() {
+        boolean seesCount =
+                peek(1).kind() == Kind.NUMBER || peek(1).kind() == Kind.PARAMETER || seesAny(1, "(", "CAST");
+        return dialect == Dialect.POSTGRESQL
+                && ((sees("OFFSET") && seesCount) || (sees("FETCH") && seesAny(1, "FIRST", "NEXT")));
     }
 
     boolean seesLock() {

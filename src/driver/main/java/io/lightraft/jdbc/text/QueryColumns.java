@@ -26,7 +26,9 @@ public final class QueryColumns {
      * merges it into the query around it, and computes a column again for each use of its name.
      */
     public static void fixRandomValues(Syntax node, Rewriter out) throws SQLException {
-        Query query = namedQuery(node).filter(QueryColumns::selectsRandom).orElse(null);
+        Query query = namedQuery(node)
+                .filter(named -> named.page().isEmpty() && selectsRandom(named))
+                .orElse(null);
         if (query != null && query.limit().isEmpty()) {
             out.wrap(query, "", " LIMIT -1 OFFSET 0");
         } else if (query != null && query.limit().size() == 1) {

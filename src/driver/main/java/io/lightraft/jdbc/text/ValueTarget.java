@@ -8,6 +8,8 @@ import java.math.BigDecimal;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Pattern;
 
 /**
  * The column in which a parameter or literal is stored, or with which it is compared.
@@ -16,8 +18,8 @@ import java.util.Optional;
  */
 public record ValueTarget(TableColumn column, ValueUse use, Spelling spelling, Optional<String> spared) {
 
-    /** That of {@code LocalDate.MAX} and {@code MIN}, which PostgreSQL's driver stores as infinity too. */
-    private static final String LAST_YEAR = "999999999";
+    /** The years of {@code LocalDate.MAX} and {@code MIN}, and of the last and the first Timestamp. */
+    private static final Pattern ENDLESS = Pattern.compile("[+-](999999999|2922\\d{5})-");
 
     /** For a value that meets no column. */
     public static final ValueTarget NONE =
@@ -58,7 +60,8 @@ public record ValueTarget(TableColumn column, ValueUse use, Spelling spelling, O
         boolean hasLongYear = written instanceof String text && (text.startsWith("+") || text.startsWith("-"));
         if (!hasLongYear || !column.type().isDateOrTime() || spelling == Spelling.GIVEN) {
             return spelling.of(written, written);
-        } else if (use != ValueUse.COMPARED && !written.toString().startsWith(LAST_YEAR, 1)) {
+        } else if (use != ValueUse.COMPARED
+                && !ENDLESS.matcher(written.toString()).lookingAt()) {
             throw new SQLDataException(
                     "Cannot store " + written + " in " + column + ": only the years 0 to 9999 sort correctly."
                             + " For a date without an end, use LocalDate.MAX or NULL.",

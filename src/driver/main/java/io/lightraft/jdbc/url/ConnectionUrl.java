@@ -3,6 +3,7 @@ package io.lightraft.jdbc.url;
 import io.lightraft.jdbc.hrana.ClusterAddress;
 import io.lightraft.jdbc.hrana.ClusterAddress.Host;
 import io.lightraft.jdbc.hrana.LocalNode;
+import io.lightraft.jdbc.value.CompatibilityMode;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
@@ -274,8 +275,12 @@ public final class ConnectionUrl {
         return zone;
     }
 
+    public CompatibilityMode compatibility() {
+        return CompatibilityMode.of(get(Property.COMPATIBILITY));
+    }
+
     public boolean isPostgresql() {
-        return get(Property.COMPATIBILITY).equals("postgresql");
+        return compatibility().isPostgresql();
     }
 
     public boolean isReadCommitted() {

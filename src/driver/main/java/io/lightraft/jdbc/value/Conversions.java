@@ -159,7 +159,9 @@ public final class Conversions {
                 case Types.TIME:
                     return orSame(moments.time(value, null), value);
                 case Types.TIMESTAMP:
-                    return orSame(moments.timestamp(value, null), value);
+                    return value.toString().endsWith("infinity")
+                            ? value
+                            : orSame(moments.timestamp(value, null), value);
                 case Types.DECIMAL, Types.NUMERIC:
                     return type.decimal(value);
                 case Types.BOOLEAN:

@@ -27,6 +27,7 @@ public record DeclaredType(String name, int precision, int scale) {
     /** The types parsed so far. {@code getObject} needs one for every value, and a schema has only a few. */
     private static final Map<String, DeclaredType> PARSED = new ConcurrentHashMap<>();
 
+    private static final String ARRAY_SUFFIX = " array";
     private static final int MAX_PARSED = 1_000;
 
     private static final int MAX_SCALE = 1_000;
@@ -102,6 +103,8 @@ public record DeclaredType(String name, int precision, int scale) {
         Integer known = KNOWN.get(name);
         if (known != null) {
             return known;
+        } else if (isArray()) {
+            return Types.ARRAY;
         } else if (name.contains("INT")) {
             return Types.INTEGER;
         } else if (name.contains("CHAR") || name.contains("CLOB") || name.contains("TEXT") || name.contains("STRING")) {
@@ -123,6 +126,22 @@ public record DeclaredType(String name, int precision, int scale) {
     /** Returns the type of a computed decimal. */
     public static DeclaredType ofScale(int scale) {
         return new DeclaredType("NUMERIC", Math.max(Decimals.DIGITS, scale), scale);
+    }
+
+    /** Returns the type of a result that is an array. Only the driver gives names in lower case. */
+    public DeclaredType inArray() {
+        return new DeclaredType(name + ARRAY_SUFFIX, precision, scale);
+    }
+
+    public boolean isArray() {
+        return name.endsWith(ARRAY_SUFFIX);
+    }
+
+    /** Returns the type of an array's elements. It has no name if it is not known. */
+    public DeclaredType element() {
+        return isArray()
+                ? new DeclaredType(name.substring(0, name.length() - ARRAY_SUFFIX.length()), precision, scale)
+                : of(null);
     }
 
     public boolean isDecimal() {

@@ -81,7 +81,10 @@ class ExpressionsAsOnPostgresTests {
             for (long seed : Seeds.upTo(20)) {
                 NestedStatements statements = new NestedStatements(seed, /* hasFurtherForms= */ false);
                 createTables(statements, postgres, lightraft);
-                for (int i = 0; i < STATEMENTS; i++) {
+                for (int i = 0; i < 2 * STATEMENTS; i++) {
+                    if (i == STATEMENTS) {
+                        statements.addSignatureForms();
+                    }
                     Generated statement = i % 4 == 0 ? statements.nextGrouped() : statements.next();
                     Answer expected = answer(postgres, statement, Reader.WITH_CLASSES);
                     if (expected instanceof Failure failure) { // it has types of a smaller range
@@ -147,15 +150,19 @@ class ExpressionsAsOnPostgresTests {
     void aParameterHasTheTypeOfItsValue() throws SQLException {
         Map<Object, String> forms = Map.of(
                 LocalDate.of(2026, 3, 2),
-                "?;? + 1;due > ? - 30;(SELECT ?) - 1;coalesce(?, due) + n;coalesce(?, at);coalesce(?, due) = at",
+                "?;? + 1;due > ? - 30;(SELECT ?) - 1;coalesce(?, due) + n;coalesce(?, at);coalesce(?, due) = at"
+                        + ";due + interval '1 day' <= ?;? = date_trunc('day', at);at::date = ?;due - ?;greatest(?, due)",
                 LocalDateTime.of(2026, 3, 1, 0, 0),
-                "?;coalesce(?, due);coalesce(due, ?) = at;coalesce(coalesce(?, due), at);coalesce(?, due) BETWEEN due AND at",
+                "?;coalesce(?, due);coalesce(due, ?) = at;coalesce(coalesce(?, due), at);coalesce(?, due) BETWEEN due AND at"
+                        + ";at::date = ?;? <= due + 1;date_trunc('month', ?);at > ? - interval '1 day';extract(epoch FROM at - ?)",
                 LocalDateTime.of(2026, 3, 1, 12, 30),
                 "coalesce(?, due);CASE WHEN paid THEN ? ELSE due END;coalesce(due, ?) > due",
                 LocalTime.of(12, 30),
                 "?;due + ?;coalesce(?, at::time)",
+                2,
+                "at + ? * interval '1 day';at - make_interval(hours => ?);due - ?;left(name, ?);at + (? || ' days')::interval",
                 0.5,
-                "?;price * ?;n + ?;coalesce(?, price)",
+                "at + ? * interval '1 hour';?;price * ?;n + ?;coalesce(?, price)",
                 new BigDecimal("1.25"),
                 "?;price * ?;n / ?;n + ?;coalesce(?, price)");
         SoftAssertions softly = new SoftAssertions();
@@ -172,7 +179,8 @@ class ExpressionsAsOnPostgresTests {
                             "SELECT id, " + named + " FROM a, (VALUES (?)) AS p(it)")) {
                         Generated statement = new Generated(sql, List.of(value.getKey()));
                         Answer actual = answer(lightraft, statement, Reader.WITH_CLASSES);
-                        if (sql.contains("due + p.it")) { // only a bare parameter may be added to a date
+                        if (sql.contains("due - p.it")
+                                && value.getKey() instanceof Integer) { // days must be a bare parameter
                             softly.assertThat(actual).as(sql).isInstanceOf(Failure.class);
                         } else {
                             softly.assertThat(actual)
@@ -260,12 +268,15 @@ class ExpressionsAsOnPostgresTests {
             createTables(new NestedStatements(1, /* hasFurtherForms= */ false), creator);
             now.setAutoCommit(false);
             int accepted = 0;
+            // That release gave 0.10 as 0.1.
+            Reader withoutScale = (result, column) ->
+                    result.getObject(column) instanceof BigDecimal number ? shown(number) : result.getString(column);
             List<String> lines = Files.readAllLines(Path.of("src/it/test/resources/postgres/released.sql"));
             for (String sql : lines) {
                 Generated statement = new Generated(sql, sql.contains("?") ? List.of("2026-3-2") : List.of());
-                if (answer(before, statement, ResultSet::getString) instanceof Rows expected) {
+                if (answer(before, statement, withoutScale) instanceof Rows expected) {
                     accepted++;
-                    softly.assertThat(answer(now, statement, ResultSet::getString))
+                    softly.assertThat(answer(now, statement, withoutScale))
                             .as(sql)
                             .isEqualTo(expected);
                 }

@@ -300,7 +300,6 @@ class MigrationsTests {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "SET session_replication_role = replica",
                 "SET datestyle = 'ISO, DMY'",
                 "SET standard_conforming_strings = off",
                 "SET TIME ZONE 'Europe/Vienna'"

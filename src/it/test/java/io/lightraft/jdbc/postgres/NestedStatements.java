@@ -55,6 +55,24 @@ public final class NestedStatements {
                     + ";(({I}, {D}) > ({I}, {D}));({I} NOT IN (SELECT n FROM b));({I} = ANY (ARRAY[1, 2]))"
                     + ";({S} LIKE '%n' ESCAPE '!');({M} < {I});coalesce({B}, 'f')"));
 
+    /** Like {@link #FORMS}, for the functions that {@code Signatures} translates with SQL of several parts. */
+    private static final List<List<String>> SIGNATURE_FORMS = List.of(
+            forms(
+                    "greatest({I}, {I});least({I}, {I}, 2);extract(quarter FROM {D})::int;date_part('month', {T})::int;strpos({S}, 'n')"
+                            + ";(extract(epoch FROM {T} - {T}) / 3600)::int;(SELECT count(*) FROM generate_series(1, 3) s WHERE s < {I})::int"),
+            forms("greatest({M}, {M});least({M}, {I}, 2.5);extract(epoch FROM {T} - {D})::numeric(12, 2)"),
+            forms(
+                    "greatest({D}, {D});date_trunc('week', {D}::timestamp)::date;({D} + make_interval(months => {I} % 9))::date"),
+            forms(
+                    "date_trunc('quarter', {T});date_trunc('hour', {T});least({T}, {D});({T} + make_interval(days => {I}, hours => 2))"
+                            + ";({T} - (({I}) || ' minutes')::interval);({T} + ({T} - {T}))"),
+            forms(
+                    "left({S}, {I});right({S}, {I});lpad({S}, {I} % 9, {S});rpad({S}, 5);split_part({S}, 'n', 2);substring({S} FROM {I} FOR 2)"
+                            + ";to_char({T}, 'YYYY-Q-MM HH24:MI.MS');to_char({M}, 'FM999999990.00');json_build_object('m', ({M})::numeric(12, 2), 'b', {B}, 't', {T})::text"),
+            forms(
+                    "({S} ILIKE {S});({S} NOT ILIKE 'a%');({T} - {T} > interval '12 hours');({I} = ANY ('{1,2}'));({D} = date_trunc('day', {T}))"
+                            + ";({I} <> ALL (SELECT id FROM b));(SELECT bool_or(paid) FROM b z WHERE z.n < {I})"));
+
     /** Operators without parentheses, by the type that they have if their operands hold together. */
     private static final List<List<String>> CHAINS = List.of(
             forms("{I} + {I};{I} - {I};{I} * {I};{I} / 2;{I} % 3;- {I};~ {I};{I} & {I};{I} | {I};{B}::int"),
@@ -80,7 +98,9 @@ public final class NestedStatements {
             forms("true;false"));
 
     private final Random random;
-    private final boolean hasFurtherForms;
+
+    /** The forms that take the place of about half of the usual ones. */
+    private List<List<String>> otherForms;
 
     /** The aliases that the expression which is being written can see. */
     private final List<String> visible = new ArrayList<>();
@@ -90,7 +110,11 @@ public final class NestedStatements {
 
     public NestedStatements(long seed, boolean hasFurtherForms) {
         random = new Random(new Random(seed).nextLong());
-        this.hasFurtherForms = hasFurtherForms;
+        otherForms = hasFurtherForms ? FURTHER_FORMS : FORMS;
+    }
+
+    void addSignatureForms() {
+        otherForms = SIGNATURE_FORMS;
     }
 
     private static List<String> forms(String all) {
@@ -172,7 +196,7 @@ public final class NestedStatements {
         } else if (choice == 0) {
             return subquery(type, depth - 1);
         }
-        List<String> own = (hasFurtherForms && choice > 5 ? FURTHER_FORMS : FORMS).get(type);
+        List<String> own = (choice > 5 ? otherForms : FORMS).get(type);
         return fill(oneOf(choice < 3 ? FOR_ANY_TYPE : own), type, depth);
     }
 

@@ -106,16 +106,25 @@ class PostgresOptionTests {
             CREATE TABLE u(id int,~ place geometry)                | 3: geometry            | Use text or a number
             CREATE FUNCTION f() RETURNS int AS 'select 1'          | 2: FUNCTION f()        | import the database
             ALTER TABLE t ADD n int,~~ ENABLE ROW LEVEL SECURITY   | 4: ENABLE ROW          | Write ADD, DROP
-            UPDATE t~ SET id = at - at                             | 3: at - at             | unixepoch(x)
+            UPDATE t~ SET id = at - at                             | 3: at - at             | extract(epoch
             UPDATE t SET id = nextval('t_id_seq')                  | nextval('t_id_seq')    | row_number()
             CREATE SEQUENCE s CYCLE                                | 2: CYCLE               | only count up
             ALTER TABLE t ADD UNIQUE NULLS NOT DISTINCT (at)       | 2: NULLS NOT DISTINCT  | partial unique index
-            SELECT~ DISTINCT ON (id) at FROM t                     | 3: DISTINCT ON         | row_number()
-            UPDATE t~~ SET id = greatest(id, 1, 2)                 | 4: greatest            | max(a, b)
+            SELECT~ 2 ^ id FROM t                                  | 3: ^                   | power(x, y)
+            SELECT~~ at #>> '{a}' FROM t                           | 4: #>>                 | doc ->>
+            SELECT id FROM t WHERE at @> '{}'                      | 2: @>                  | json_each
+            SELECT id FROM t WHERE at @@ 'word'                    | 2: @@                  | FTS5
+            SELECT id FROM t GROUP BY ROLLUP (id)                  | 2: ROLLUP              | UNION ALL
+            SELECT id FROM t WHERE id > ALL (SELECT 1)             | 2: > ALL               | min or max
+            SELECT mode() WITHIN GROUP (ORDER BY id) FROM t        | 2: WITHIN GROUP        | median(x)
+            SELECT id FROM t FETCH FIRST 1 ROW WITH TIES           | 2: WITH TIES           | rank()
+            SELECT n FROM t, generate_series(1, t.id) n            | 2: generate_series     | longer series
+            UPDATE t SET id = 1 FROM t u RETURNING u.id            | 2: u.id in RETURNING   | changed table
+            LOCK TABLE t                                           | 2: LOCK TABLE          | FOR UPDATE
             UPDATE t SET at = at AT TIME ZONE 'Asia/Tokyo'         | 2: 'Asia/Tokyo'        | interval
             UPDATE t SET at = datetime(at) + 1                     | 2: datetime(at) + 1    | x::date + 1
             MERGE INTO t KEY(id) VALUES(1, NULL)                   | 2: MERGE INTO          | ON CONFLICT
-            DROP TABLE IF EXISTS archive.t                         | 2: archive.t           | no schemas
+            DROP TABLE IF EXISTS archive.t                         | Looking for archive.t  | no schemas
             """)
     void refusalNamesTheLineTheConstructAndWhatToWrite(String statement, String construct, String advice) {
         String script = "CREATE TABLE t(id serial, at timestamp);\n" + statement.replace('~', '\n');
@@ -141,7 +150,7 @@ class PostgresOptionTests {
                 "DELETE FROM t WHERE due < 'today'",
                 "DELETE FROM t WHERE due + 1 BETWEEN '2026-01-01' AND '20260301'",
                 "DELETE FROM t WHERE due::timestamp NOT IN ('03/01/2026')",
-                "SELECT substring(id::text, '[0-9]') FROM t",
+                "SELECT to_char(due, 'Month') FROM t",
                 "INSERT INTO t(id) SELECT nextval('s') + currval('s') FROM t",
                 "INSERT INTO t(id) SELECT nextval('s') FROM t LIMIT 2",
                 "INSERT INTO t(id) VALUES (1), (2) ON CONFLICT DO UPDATE SET id = nextval('s')")) {

@@ -1,0 +1,28 @@
+package io.lightraft.jdbc.postgres;
+
+import io.lightraft.jdbc.text.SqlNames;
+import java.sql.SQLDataException;
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Lets SQL fail for a row. Outside triggers SQLite can't raise an error, but it quotes a JSON path that is not valid. */
+public final class Failures {
+    private static final Pattern RAISED = Pattern.compile("JSON path.*'SQLSTATE (\\w{5}): (.*)'");
+
+    private Failures() {}
+
+    /** Returns an expression that fails when it is evaluated. */
+    static String raise(String state, String message) {
+        return "json_extract('{}', " + SqlNames.literal("SQLSTATE " + state + ": " + message) + ")";
+    }
+
+    /** Returns the exception for a node's message, if such an expression has caused it. */
+    public static Optional<SQLException> raisedIn(String message, int code) {
+        Matcher raised = RAISED.matcher(message);
+        return raised.find()
+                ? Optional.of(new SQLDataException(raised.group(2), raised.group(1), code))
+                : Optional.empty();
+    }
+}

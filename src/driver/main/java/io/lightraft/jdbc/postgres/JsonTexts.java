@@ -1,0 +1,124 @@
+package io.lightraft.jdbc.postgres;
+
+import io.lightraft.jdbc.postgres.DataType.Kind;
+import io.lightraft.jdbc.syntax.Expression;
+import io.lightraft.jdbc.syntax.Expression.Binary;
+import io.lightraft.jdbc.syntax.Expression.Call;
+import io.lightraft.jdbc.syntax.Expression.Cast;
+import io.lightraft.jdbc.syntax.Expression.Literal;
+import io.lightraft.jdbc.syntax.Expression.Parameter;
+import io.lightraft.jdbc.syntax.Fragment;
+import io.lightraft.jdbc.syntax.Rewriter;
+import io.lightraft.jdbc.syntax.Syntax.Upsert;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.regex.Pattern;
+
+/**
+ * Makes {@code ->>} give a text where that matters. SQLite's gives numbers as numbers, and booleans as 1 and 0. That stays
+ * in all other places, because programs compare it with numbers, and indexes hold it.
+ */
+final class JsonTexts {
+    private static final Pattern NO_STRING = Pattern.compile("true|false|-?\\d+(\\.\\d+)?([eE][+-]?\\d+)?");
+    private static final String AS_TEXT = "iif(substr($1 -> $2, 1, 1) IN ('\"', 'n'), $1 ->> $2, $1 -> $2)";
+
+    private final Expressions expressions;
+    private final Rewriter out;
+
+    JsonTexts(Expressions expressions) {
+        this.expressions = expressions;
+        out = expressions.out;
+    }
+
+    /** Whether a text is also how JSON writes a number or a boolean. */
+    static boolean spellsNoString(String text) {
+        return NO_STRING.matcher(text).matches();
+    }
+
+    /** Returns the uses of {@code ->>} whose value an expression passes on. */
+    private static List<Binary> extractions(Expression value) {
+        if (value.bare() instanceof Call call
+                && call.function().equals("COALESCE")
+                && call.arguments().size() > 1) {
+            return call.arguments().stream()
+                    .flatMap(choice -> extractions(choice).stream())
+                    .toList();
+        }
+        return value.bare() instanceof Binary operation && operation.operator().equals("->>")
+                ? List.of(operation)
+                : List.of();
+    }
+
+    /** Makes an expression give a text, and returns whether it had a {@code ->>} for that. */
+    boolean convert(Expression value) throws SQLException {
+        List<Binary> extractions = extractions(value);
+        for (Binary extraction : extractions) {
+            out.replace(
+                    extraction,
+                    Fragment.fill(AS_TEXT, List.of(out.fragment(extraction.left()), out.fragment(extraction.right())))
+                            .sql());
+        }
+        return !extractions.isEmpty();
+    }
+
+    /**
+     * Converts the sides of a comparison with a text such as {@code 'true'} or {@code '2'}.
+     *
+     * @return a further condition by which an index on the {@code ->>} finds the rows
+     */
+    Optional<String> compare(Expression whole, List<Expression> sides, boolean isLookup) throws SQLException {
+        List<Expression> extracted =
+                sides.stream().filter(side -> !extractions(side).isEmpty()).toList();
+        List<Expression> others =
+                sides.stream().filter(side -> extractions(side).isEmpty()).toList();
+        if (extracted.isEmpty() || !meetsText(others)) {
+            return Optional.empty();
+        }
+        boolean namesIndex = expressions.tree.all(Upsert.class).stream()
+                .flatMap(upsert -> upsert.target().stream())
+                .anyMatch(term -> term.span().contains(whole.span()));
+        if (namesIndex && expressions.context.mayBeIndexed(whole)) {
+            return Optional.empty();
+        }
+        Optional<String> lookup = Optional.empty();
+        if (isLookup
+                && !namesIndex
+                && !expressions.isDefinition
+                && extracted.size() == 1
+                && expressions.context.mayBeIndexed(extracted.get(0))) {
+            StringJoiner values = new StringJoiner(", ", "(" + out.sql(extracted.get(0)) + ") IN (", ")");
+            for (Expression other : others) {
+                values.add(out.sql(other))
+                        .add(out.fragment(other)
+                                .in("iif(json_valid($1), $1 ->> '$', $1)")
+                                .sql());
+            }
+            lookup = Optional.of(values.toString());
+        }
+        for (Expression side : extracted) {
+            convert(side);
+        }
+        return lookup;
+    }
+
+    private boolean meetsText(List<Expression> others) throws SQLException {
+        boolean meetsText = false;
+        for (Expression other : others) {
+            Expression text = other.bare() instanceof Cast cast
+                            && expressions.types.of(cast).is(Kind.TEXT)
+                    ? cast.value().bare()
+                    : other.bare();
+            if (text instanceof Parameter parameter) {
+                meetsText |= expressions.context.spellsNoString(parameter);
+            } else if (text instanceof Literal literal && literal.kind() == Literal.Kind.TEXT) {
+                meetsText |= spellsNoString(literal.value());
+            } else if (expressions.types.of(other).isNumber()
+                    || expressions.types.of(other).is(Kind.BOOLEAN)) {
+                return false;
+            }
+        }
+        return meetsText;
+    }
+}

@@ -1,0 +1,134 @@
+package io.lightraft.jdbc.postgres;
+
+import io.lightraft.jdbc.postgres.DataType.Kind;
+import io.lightraft.jdbc.postgres.Types.Typed;
+import io.lightraft.jdbc.syntax.Expression.Call;
+import io.lightraft.jdbc.syntax.Expression.Reference;
+import io.lightraft.jdbc.syntax.Fragment;
+import io.lightraft.jdbc.syntax.Name;
+import io.lightraft.jdbc.syntax.Names;
+import io.lightraft.jdbc.syntax.Syntax.Derived;
+import io.lightraft.jdbc.syntax.Syntax.From;
+import io.lightraft.jdbc.syntax.Syntax.Select;
+import io.lightraft.jdbc.text.SqlNames;
+import java.sql.SQLException;
+import java.util.IdentityHashMap;
+import java.util.List;
+
+/** Translates {@code generate_series} to a recursive query. */
+final class Series {
+    private static final String VALUE = "series_value";
+
+    private final Expressions expressions;
+
+    /** The rows of each call that stands among the columns of a SELECT. */
+    private final IdentityHashMap<Select, String> selected = new IdentityHashMap<>();
+
+    Series(Expressions expressions) {
+        this.expressions = expressions;
+    }
+
+    static Typed typeOf(Types types, Call call) throws SQLException {
+        Typed all = types.oneOf(call.arguments());
+        boolean hasInterval = call.arguments().size() == 3
+                && types.of(call.arguments().get(2)).is(Kind.INTERVAL);
+        if (hasInterval || all.type().isTemporal()) {
+            return Typed.of(DataType.TIMESTAMP);
+        }
+        return all.type().isNumber() ? all : Typed.of(DataType.INTEGER);
+    }
+
+    void translate(Invocation call) throws SQLException {
+        if (call.count() < 2 || call.count() > 3) {
+            throw call.refusal("Give it a first value, a last one, and a step.");
+        }
+        for (Derived source : expressions.tree.all(Derived.class)) {
+            if (source.rows().span().equals(call.node().span())) {
+                refuseLateral(call, source);
+                String table = source.alias().map(Name::text).orElse("generate_series");
+                String column =
+                        source.columns().stream().map(Name::text).findFirst().orElse(table);
+                expressions.out.replace(source, rows(call, column) + " AS " + SqlNames.quote(table));
+                return;
+            }
+        }
+        Select select = expressions.tree.all(Select.class).stream()
+                .filter(outer -> outer.span().contains(call.node().span()))
+                .findFirst()
+                .filter(own -> own.children().size() == own.items().size() && !selected.containsKey(own))
+                .orElseThrow(() -> call.refusal("Move it into FROM."));
+        selected.put(select, rows(call, VALUE));
+        call.replace(VALUE);
+    }
+
+    /** A subquery in FROM doesn't see the tables beside it. */
+    private void refuseLateral(Invocation call, Derived source) throws SQLException {
+        for (From from : expressions.tree.all(From.class)) {
+            boolean isOwn =
+                    from.joins().stream().anyMatch(join -> join.source().span().equals(source.span()));
+            for (Reference name : isOwn ? call.node().all(Reference.class) : List.<Reference>of()) {
+                for (Names.Origin origin : expressions
+                        .names
+                        .resolve(name)
+                        .map(Names.Column::origins)
+                        .orElse(List.of())) {
+                    if (origin instanceof Names.Stored stored
+                            && from.span().contains(stored.table().span())
+                            && !source.span().contains(stored.table().span())) {
+                        throw call.refusal(
+                                "Its bounds can't come from a table beside it. Join a longer series, with a condition.");
+                    }
+                }
+            }
+        }
+    }
+
+    /** Gives a SELECT the FROM for the call among its columns. */
+    void addSource(Select select) throws SQLException {
+        if (selected.containsKey(select)) {
+            expressions.out.wrap(select, "", " FROM " + selected.get(select) + " WHERE TRUE");
+        }
+    }
+
+    private String rows(Invocation call, String column) throws SQLException {
+        Fragment step;
+        String next;
+        if (call.type().is(Kind.TIMESTAMP)) {
+            Interval interval = expressions
+                    .intervals
+                    .take(call.argument(2))
+                    .orElseThrow(() -> call.refusal("Give it an interval as its step."));
+            step = interval.length();
+            next = Times.plus(new Value(Fragment.plain(VALUE), DataType.TIMESTAMP), interval)
+                    .orElseThrow(() -> call.refusal("Give it a simpler step."));
+        } else {
+            step = call.count() == 3 ? call.value(2).fragment().in("($1 + 0)") : Fragment.plain("1");
+            int places = expressions.types.typed(call.node()).places().orElse(0);
+            next = places == 0
+                    ? VALUE + " + " + step.sql()
+                    : "round(" + VALUE + " + " + step.sql() + ", " + places + ")";
+        }
+        String goesOn = call.count() == 2
+                ? VALUE + " <= series_end"
+                : step.in(
+                                "CASE WHEN $1 > 0 THEN %1$s <= series_end WHEN $1 < 0 THEN %1$s >= series_end WHEN $1 = 0 THEN %2$s END"
+                                        .formatted(
+                                                VALUE,
+                                                Failures.raise(
+                                                        "22023",
+                                                        "The step of generate_series is zero. Give it another.")))
+                        .sql();
+        return "(WITH RECURSIVE series_(%1$s, series_end) AS (SELECT %2$s, %3$s UNION ALL SELECT %4$s, series_end FROM series_ WHERE %5$s) SELECT %1$s AS %6$s FROM series_ WHERE %5$s)"
+                .formatted(VALUE, bound(call, 0), bound(call, 1), next, goesOn, SqlNames.quote(column));
+    }
+
+    private static String bound(Invocation call, int index) throws SQLException {
+        Value value = call.value(index);
+        if (!call.type().is(Kind.TIMESTAMP)) {
+            return value.operand() + " + 0";
+        }
+        return value.isParameter()
+                ? "strftime(" + Times.FORMAT + ", " + value.sql() + ")"
+                : call.casts().convert(value, DataType.TIMESTAMP);
+    }
+}
