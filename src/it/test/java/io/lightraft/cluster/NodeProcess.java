@@ -57,6 +57,10 @@ final class NodeProcess {
         return new NodeProcess(files, node, toml, ChildJvm.lightraft());
     }
 
+    static NodeProcess start(ClusterFiles files, int node, List<String> program) throws IOException {
+        return new NodeProcess(files, node, files.toml(), program);
+    }
+
     static NodeProcess startWithJavaOptions(ClusterFiles files, int node, String... options) throws IOException {
         return new NodeProcess(files, node, files.toml(), ChildJvm.lightraft(options));
     }
