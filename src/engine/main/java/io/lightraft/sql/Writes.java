@@ -5,6 +5,8 @@ import io.lightraft.sql.api.KeyReusedException;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.Command.Mode;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.connection.Engines;
+import io.lightraft.sql.connection.SqliteVersion;
 import io.lightraft.sql.memory.HeapBudget;
 import io.lightraft.sql.memory.HeapCost;
 import io.lightraft.sql.plan.ParsedStatement;
@@ -95,7 +97,9 @@ final class Writes {
         boolean maySkipEntry = step.key() == null && step.statements().size() == 1;
         String sql = step.statements().get(0).text().sql();
         boolean wasJustTooHeavy = maySkipEntry && recentlyHeavy.contains(sql);
-        if (!wasJustTooHeavy && step.statements().stream().noneMatch(this::mayMeetIndexBuild)) {
+        boolean needsTrial =
+                step.statements().stream().anyMatch(one -> mayMeetIndexBuild(one) || takesUnevenSteps(one));
+        if (!wasJustTooHeavy && !needsTrial) {
             List<StatementResult> results;
             try {
                 results = commands.propose(write, call.deadline(), applyTime(call, step));
@@ -130,6 +134,18 @@ final class Writes {
                     return index == null || UnfinishedIndex.of(index).isPresent();
                 })
                 .isPresent();
+    }
+
+    /**
+     * An entry must be too heavy for all nodes or for none, but the releases of SQLite take different steps for an ALTER
+     * TABLE. Only the earlier ones read a STRICT table to add a column.
+     */
+    private boolean takesUnevenSteps(ParsedStatement statement) {
+        if (!statement.text().head().verb().equals("ALTER")) {
+            return false;
+        }
+        Engines engines = Engines.in(readers.registry());
+        return engines.areMixed() || engines.dialect(commands.rules()) != SqliteVersion.DIALECT;
     }
 
     /** Whether a statement can't be part of an entry, or takes so long to prepare that one node should try it first. */

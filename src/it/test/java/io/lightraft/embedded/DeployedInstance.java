@@ -2,6 +2,7 @@ package io.lightraft.embedded;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.lightraft.server.console.ClusterView;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.file.Path;
@@ -18,8 +19,8 @@ import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
 
 /**
- * One instance of the application of {@link StarterDeploymentIT}. It uses only the API, so it runs with the previous
- * release too. It answers each line of its input, and stops at the end.
+ * One instance of the application of {@link StarterDeploymentIT}. It runs with the previous release too, except for
+ * the command "rules". It answers each line of its input, and stops at the end.
  */
 final class DeployedInstance {
 
@@ -59,6 +60,8 @@ final class DeployedInstance {
             String answer = "";
             switch (words[0]) {
                 case "lead" -> node.lead(index, TIMEOUT);
+                case "rules" ->
+                    answer = node.part(ClusterView.class).state().rules().summary();
                 case "pay" -> new Thread(() -> pay(node.dataSource(), index)).start();
                 default -> answer = run(sources.get(words[0]), words[1]);
             }

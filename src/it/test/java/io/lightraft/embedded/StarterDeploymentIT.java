@@ -61,6 +61,10 @@ class StarterDeploymentIT {
             ALTER TABLE account RENAME COLUMN a_$N TO b_$N;
             ALTER TABLE account ALTER COLUMN b_$N TYPE numeric(9, 2)""";
 
+    /** Reading these rows takes more steps than an entry may. */
+    private static final String FILL_LARGE =
+            "WITH r(n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM r WHERE n < 9000) INSERT INTO large SELECT n FROM r";
+
     private static final String DEFINITIONS = "SELECT hex(sha256(group_concat(sql ORDER BY name))) FROM sqlite_schema";
 
     @TempDir
@@ -108,6 +112,11 @@ class StarterDeploymentIT {
             resume(node, newRelease, WEEK);
         }
         migrate(2);
+        await().atMost(TIMEOUT).until(() -> succeed(1, "rules").contains("begin at"));
+        String firstWait = succeed(1, "rules");
+        succeed(2, "lead");
+        migrate(0);
+        assertThat(succeed(1, "rules")).isEqualTo(firstWait);
 
         stop(2);
         migrate(0); // and the instance that is rolled back finds these
@@ -115,6 +124,7 @@ class StarterDeploymentIT {
         succeed(2, "lead");
         migrate(1);
         assertThat(rulesOf(0)).isEqualTo(Rules.NEWEST.version() - 1);
+        assertThat(succeed(1, "rules")).contains("the upgrade of node 2");
 
         stop(2);
         resume(2, newRelease, Duration.ZERO);
@@ -143,6 +153,8 @@ class StarterDeploymentIT {
         assertThat(ask(node, "sqlite " + rename)).contains("Drop the view paid first");
         succeed(node, "sqlite DROP VIEW paid;" + rename + ";" + view);
         assertThat(ask(node, "sqlite ALTER TABLE payment ADD oid")).contains("Rebuild the table");
+        succeed(node, "sqlite CREATE TABLE large(n INT) STRICT; " + FILL_LARGE);
+        succeed(node, "sqlite ALTER TABLE large ADD note TEXT");
         succeed(node, "postgresql ALTER TABLE payment ADD oid bigint");
         assertAllAgree();
         succeed(node, "postgresql ALTER TABLE payment DROP oid");
