@@ -3,13 +3,17 @@ package io.lightraft.sql.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.sql.command.Rules;
+import io.lightraft.sql.text.TextCache;
 import io.lightraft.sql.transaction.report.FallbackCause;
 import io.lightraft.sql.transaction.report.FallbackCounts;
 import io.lightraft.sql.transaction.report.TransactionReport.LockCause;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,8 +63,33 @@ class FallbackTests {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            true  | INSERT INTO t VALUES(1, json('[1]')), (2, json('[2]')) ON CONFLICT DO UPDATE SET v = json_set(v, '$.a', excluded.v)
+            true  | INSERT INTO t VALUES(1, '[1]' -> '$'), (2, 2) ON CONFLICT DO UPDATE SET v = [JSON_ARRAY](excluded.v)
+            true  | INSERT INTO t SELECT 1, json_group_array(value) FROM json_each('[1]') WHERE 1 ON CONFLICT DO UPDATE SET v = json_array(excluded.v)
+            true  | INSERT INTO t VALUES(1, json('[1]')), (2, 2) ON CONFLICT DO UPDATE SET v = (SELECT json_group_array(iif(x, excluded.v, 0)) FROM (SELECT 1 AS x))
+            false | INSERT INTO t VALUES(1, '[1]'), (2, '[2]') ON CONFLICT DO UPDATE SET v = json_set(v, '$.a', json(excluded.v))
+            false | INSERT INTO t VALUES(1, json_array(1)), (3, json_object('a', json('[]'))) ON CONFLICT DO UPDATE SET v = excluded.v
+            false | INSERT INTO t VALUES(1, json('[1]')) ON CONFLICT DO UPDATE SET v = json_set(v, '$.a', excluded.v)
+            false | UPDATE t SET v = json_set(v, '$.a', json('[1]'))
+            """)
+    void jsonIsStoredAsInSqliteHoweverLongTheStatementIs(boolean fallsBack, String write) throws SQLException {
+        for (String sql : List.of(write, write + " /*" + " ".repeat(TextCache.MAX_TEXT_CHARS) + "*/")) {
+            try (ScriptedLeader leader = new ScriptedLeader(directory.resolve("db" + sql.length()));
+                    PlainSession sqlite = new PlainSession(directory.resolve("plain" + sql.length()))) {
+                leader.create(SCHEMA[0], SCHEMA[1]);
+                Stream.of(SCHEMA[0], SCHEMA[1], sql).forEach(sqlite::ask);
+
+                Client client = leader.client(BEGIN, sql);
+                assertThat(client.holdsLock()).isEqualTo(fallsBack);
+                assertThat(client.run("COMMIT").ask("SELECT * FROM t")).isEqualTo(sqlite.ask("SELECT * FROM t"));
+            }
+        }
+    }
+
     @Test
-    void soIsAWriteWhoseRowsExceedTheLimitsOfATransaction() {
+    void aWriteThatExceedsTheLimitsOfATransactionIsReportedWithItsCause() {
         TransactionLimits small = new TransactionLimits(60_000, 5_000, 3_600_000, 300_000, 10_000);
         try (ScriptedLeader leader = new ScriptedLeader(directory.resolve("db"), Rules.NEWEST.version(), small)) {
             leader.create(SCHEMA);
@@ -71,7 +100,7 @@ class FallbackTests {
     }
 
     @Test
-    void soIsARowThatIsSkippedWhileItsKeyIsSteeredPastThoseOfOthers() {
+    void aRowThatIsSkippedWhileItsKeyIsSteeredPastThoseOfOthersIsReported() {
         try (ScriptedLeader leader = new ScriptedLeader(directory.resolve("db"))) {
             leader.create(SCHEMA);
             Client other = leader.client(BEGIN, "INSERT INTO skipping(v) VALUES(1)");

@@ -30,7 +30,7 @@ enum PlantedRowLockBug {
     AN_IDLE_UPSERT_LOCKS_NOTHING(
             "transaction/capture/Capture.java", "text.upsertConditions().isEmpty()", "true", "upserts"),
     SELECTED_JSON_BECOMES_TEXT(
-            "transaction/statement/RowWrite.java", "analysis.access().passesJson()", "false", "values"),
+            "transaction/statement/RowWrite.java", "!analysis.access().mayPassJson()", "true", "values"),
 
     // The list of changes
     A_KEY_IS_TAKEN_BEFORE_IT_IS_FREE(

@@ -46,6 +46,10 @@ final class ProgramTables {
     private boolean writesVirtualTables;
     private boolean readsAll;
     private boolean writesAll;
+    private boolean isRejected;
+
+    /** Whether SQLite has refused the text for its length. It may accept it without EXPLAIN. */
+    private boolean isTooLong;
 
     private ProgramTables(SchemaCatalog catalog, Set<String> tableFunctions) {
         this.catalog = catalog;
@@ -83,6 +87,8 @@ final class ProgramTables {
                 throw e;
             }
             tables.writesAll = true;
+            tables.isRejected = true;
+            tables.isTooLong = SqlErrors.isPrimary(e, SqlErrors.TOO_BIG);
         }
         return tables;
     }
@@ -97,7 +103,13 @@ final class ProgramTables {
 
     WriteAccess access(boolean inserts) {
         WriteAccess tables = readsAll || writesAll ? WriteAccess.UNKNOWN : access.build(inserts);
-        return new WriteAccess(tables.used(), tables.searched(), tables.probed(), tables.keyed(), json.passesJson());
+        return new WriteAccess(
+                tables.used(), tables.searched(), tables.probed(), tables.keyed(), isRejected || passesJson());
+    }
+
+    /** False for a statement that can't run on this connection. */
+    boolean passesJson() {
+        return isTooLong || json.passesJson();
     }
 
     Set<String> knownReads() {
@@ -144,6 +156,7 @@ final class ProgramTables {
                 readsAll |= READ_ANYTHING.contains(instruction.getString(P4));
                 json.addCall(instruction.getString(P4));
             }
+            case "AggStep", "AggStep1", "AggValue", "AggFinal" -> json.addCall(instruction.getString(P4));
             default -> {}
         }
     }

@@ -14,13 +14,14 @@ import java.util.Set;
  * @param searched those that it does more with than to add rows, apart from the probed ones and the keyed one
  * @param probed those in which it only asks whether a unique key exists, as the check of a foreign key does
  * @param keyed the table of an UPDATE or DELETE that looks at only one row there
- * @param passesJson whether a trigger on its table could change its values. See {@link JsonFlow}
+ * @param mayPassJson false only if a trigger on its table is known not to change its values. See {@link JsonFlow}
  */
 public record WriteAccess(
-        TableSet used, TableSet searched, TableSet probed, Optional<String> keyed, boolean passesJson) {
+        TableSet used, TableSet searched, TableSet probed, Optional<String> keyed, boolean mayPassJson) {
 
+    /** Stands for a program that was not examined. Each part has the value that rules out a shortcut. */
     public static final WriteAccess UNKNOWN =
-            new WriteAccess(TableSet.ALL, TableSet.ALL, TableSet.NONE, Optional.empty(), /* passesJson= */ false);
+            new WriteAccess(TableSet.ALL, TableSet.ALL, TableSet.NONE, Optional.empty(), /* mayPassJson= */ true);
 
     public static final String SEQUENCES = "sqlite_sequence";
 
@@ -123,7 +124,7 @@ public record WriteAccess(
             probed.removeAll(examined);
             searched.removeAll(probed);
             return new WriteAccess(
-                    TableSet.of(used), TableSet.of(searched), TableSet.of(probed), keyed, /* passesJson= */ false);
+                    TableSet.of(used), TableSet.of(searched), TableSet.of(probed), keyed, /* mayPassJson= */ true);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.lightraft.sql.transaction.statement;
 
+import io.lightraft.sql.analysis.JsonFlow;
 import io.lightraft.sql.analysis.StatementAnalysis;
 import io.lightraft.sql.analysis.WriteAccess;
 import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
@@ -62,7 +63,7 @@ final class RowWrite {
         try {
             if (record.fillsHeap()) {
                 throw new CaptureRefusedException(FallbackCause.HEAP_SPACE);
-            } else if (analysis.access().passesJson()) {
+            } else if (passesJson()) {
                 throw new CaptureRefusedException(FallbackCause.NESTED_JSON); // the hooks include a trigger
             }
             WriteText text = attempt.planner().write(statement.sql());
@@ -76,6 +77,16 @@ final class RowWrite {
             undo();
             return new StatementWrite(attempt, statement).run(e.why());
         }
+    }
+
+    private boolean passesJson() throws SQLException, TransactionEndedException {
+        if (!analysis.access().mayPassJson()) {
+            return false;
+        }
+        TransactionConnection connection = workspace.any();
+        connection.forgetCounts();
+        return JsonFlow.isIn(
+                statement.sql(), connection.sqlite(), attempt.planner().catalog());
     }
 
     /** First tries it without the earlier rows of tables that it doesn't search. That stands if it shares no key with them. */
