@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which writes make a READ COMMITTED transaction stop all writers, and how the operator learns why. */
 class FallbackTests {
@@ -111,6 +112,30 @@ class FallbackTests {
 
             assertThat(answer.join()).doesNotStartWith(Answer.FAILED);
             assertThat(leader.server.report().holder().lockCause().fallback()).isEqualTo(FallbackCause.SKIPPED_ROW);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "INSERT INTO t(v) VALUES('see pragma_table_info')",
+                "INSERT INTO t VALUES(3, 'pragma_table_info'), (4, 'pragma_index_list') -- or pragma_table_list",
+                "UPDATE t SET v = 'pragma_table_list' WHERE v IN ('{}', 'pragma_')",
+                "INSERT INTO t(v) SELECT hint FROM hint",
+                "INSERT INTO noted VALUES(1)"
+            })
+    void aTextThatLooksLikeAPragmaFunctionIsJustAValue(String write) {
+        try (ScriptedLeader leader = new ScriptedLeader(directory.resolve("db"))) {
+            leader.create(SCHEMA);
+            leader.create(
+                    "CREATE VIEW hint AS SELECT 'pragma_table_info' AS hint",
+                    "CREATE TABLE noted(n)",
+                    "CREATE TRIGGER notes AFTER INSERT ON noted BEGIN INSERT INTO t(v) VALUES('pragma_table_info'); END");
+
+            Client client = leader.client(BEGIN, write);
+            assertThat(client.holdsLock()).isFalse();
+            assertThat(client.run("COMMIT").rows("SELECT count(*) > 0 FROM t WHERE v LIKE '%pragma%'"))
+                    .isEqualTo("1");
         }
     }
 

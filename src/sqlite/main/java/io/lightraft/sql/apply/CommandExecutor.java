@@ -379,8 +379,10 @@ public final class CommandExecutor implements AutoCloseable {
         boolean writesRows = head.countsRows();
         if (privateSchema.mayBeLoaded()
                 && (!StatementFacts.of(text).leavesSchemaAlone()
-                        || privateSchema.mayBeListedBy(text.sql())
-                        || (writesRows && (privateSchema.hasHooks() || privateSchema.mayBeListedByTriggers())))) {
+                        || privateSchema.listing().mayBeIn(text.sql())
+                        || (writesRows
+                                && (privateSchema.hasHooks()
+                                        || privateSchema.listing().mayBeInTriggers())))) {
             privateSchema.unload();
         }
         if (writesRows || head.changesSchema()) {

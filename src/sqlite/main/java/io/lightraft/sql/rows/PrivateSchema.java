@@ -60,8 +60,7 @@ public final class PrivateSchema {
     private final SchemaReader reader;
     private final CurrentSchema.Fact<Map<String, Optional<StoredTable>>> descriptions;
     private final CurrentSchema.Fact<List<String>> allTables;
-    private final CurrentSchema.Fact<Boolean> hasListingViews;
-    private final CurrentSchema.Fact<Boolean> hasListingTriggers;
+    private final SchemaListing listing;
 
     /** In lower case. It outlasts the loaded definitions, which then all come back at once. */
     private final Set<String> inUse = new TreeSet<>();
@@ -85,13 +84,7 @@ public final class PrivateSchema {
             TableList.learnViews(writer.connection());
             return reader.tableNames().stream().map(AsciiCase::lower).toList();
         });
-        hasListingViews = current.fact(() ->
-                current.main().objects(SchemaObject.Type.VIEW).stream().anyMatch(view -> namesPragma(view.sql())));
-        hasListingTriggers = current.fact(() -> {
-            SchemaCatalog catalog = current.main();
-            return catalog.objects(SchemaObject.Type.TRIGGER).stream()
-                    .anyMatch(trigger -> mayListSchema(trigger.sql(), catalog));
-        });
+        listing = new SchemaListing(current);
     }
 
     /** Adds hooks to all that it loads from now on. */
@@ -230,23 +223,8 @@ public final class PrivateSchema {
         }
     }
 
-    /** Whether a query or a change of rows may list the schema, also through a view. */
-    public boolean mayBeListedBy(String sql) throws SQLException {
-        return hasListingViews.get() ? mayListSchema(sql, current.main()) : namesPragma(sql);
-    }
-
-    public boolean mayBeListedByTriggers() throws SQLException {
-        return hasListingTriggers.get();
-    }
-
-    public static boolean mayListSchema(String sql, SchemaCatalog catalog) {
-        return namesPragma(sql)
-                || catalog.objectsNamedIn(sql).stream()
-                        .anyMatch(object -> object.type() == SchemaObject.Type.VIEW && namesPragma(object.sql()));
-    }
-
-    private static boolean namesPragma(String sql) {
-        return AsciiCase.contains(sql, "pragma_");
+    public SchemaListing listing() {
+        return listing;
     }
 
     /** Call it before each write, which may be one to a virtual table. */

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Finds names in a statement. That includes single-quoted text where SQLite expects a table or a module. */
-final class TableNames {
+public final class TableNames {
 
     private static final Set<String> BEFORE_TABLE = Set.of("FROM", "JOIN", "INTO", "UPDATE", "USING");
 
@@ -29,7 +29,7 @@ final class TableNames {
 
     private TableNames() {}
 
-    static @Nullable Token find(String sql, Predicate<Token> wanted) {
+    public static @Nullable Token find(String sql, Predicate<Token> wanted) {
         SqlLexer lexer = new SqlLexer(sql);
         Deque<Boolean> outer = new ArrayDeque<>();
         boolean amongTables = false;

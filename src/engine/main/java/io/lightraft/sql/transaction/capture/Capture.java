@@ -132,7 +132,7 @@ public final class Capture {
      */
     public Captured run(WriteText text, String sql, TableSet tables, Context context, Spool out, Write write)
             throws SQLException, TransactionLost, CaptureRefusedException {
-        if (schema.mayBeListedBy(sql)) {
+        if (schema.listing().isIn(sql)) {
             throw new CaptureRefusedException(FallbackCause.PRAGMA_FUNCTION);
         } else if (schema.load(tables.isAll() ? schema.allTables() : tables.names())
                 .isEmpty()) {

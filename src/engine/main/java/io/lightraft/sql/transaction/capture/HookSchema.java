@@ -3,6 +3,7 @@ package io.lightraft.sql.transaction.capture;
 import io.lightraft.sql.analysis.WriteAccess;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.rows.PrivateSchema;
+import io.lightraft.sql.rows.SchemaListing;
 import io.lightraft.sql.rows.StoredTable;
 import io.lightraft.sql.schema.SchemaCatalog;
 import io.lightraft.sql.schema.SchemaEditor;
@@ -193,7 +194,7 @@ final class HookSchema {
     private void editTrigger(SchemaObject trigger) {
         TriggerText text = new TriggerText(trigger.sql());
         StringBuilder sql = new StringBuilder(trigger.sql());
-        Optional<FallbackCause> refused = PrivateSchema.mayListSchema(trigger.sql(), catalog)
+        Optional<FallbackCause> refused = SchemaListing.isIn(trigger.sql(), catalog)
                 ? Optional.of(FallbackCause.PRAGMA_FUNCTION)
                 : Optional.empty();
         boolean writesSequences = false;
