@@ -13,6 +13,7 @@ import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.FileUser;
+import io.lightraft.sql.connection.WorkMeter;
 import io.lightraft.sql.memory.HeapBudget;
 import io.lightraft.sql.memory.HeapCost;
 import io.lightraft.sql.text.Isolation;
@@ -220,6 +221,11 @@ public final class TransactionServer implements FileUser, AutoCloseable {
                 Duration.ofMillis(limits.contendedIdleMillis() / 2),
                 minFreeBytes);
         overdue = new OverdueTransactions(services, limits);
+    }
+
+    /** Returns the meter of the connections that run transactions. */
+    public WorkMeter meter() {
+        return connections.meter();
     }
 
     public UnseenWrites unseenWrites() {

@@ -10,6 +10,7 @@ import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.DatabaseHandle;
 import io.lightraft.sql.connection.FileUser;
 import io.lightraft.sql.connection.NodeFault;
+import io.lightraft.sql.connection.WorkMeter;
 import io.lightraft.sql.connection.WriteAheadLog;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.schema.ForeignKey;
@@ -50,6 +51,7 @@ final class OpenDatabase {
 
     private final Path file;
     private final DatabaseHandle handle;
+    private final WorkMeter meter = new WorkMeter();
     private final List<FileUser> users = new CopyOnWriteArrayList<>();
     /** Keeps the file from being replaced while it is copied. A copy holds the read lock. */
     private final ReadWriteLock replaceLock = new ReentrantReadWriteLock();
@@ -108,6 +110,7 @@ final class OpenDatabase {
      */
     private void use(WriteConnection opened, UnaryOperator<Rules> functions) throws SQLException {
         writer = opened;
+        writer.reportTo(meter);
         writer.number("PRAGMA wal_autocheckpoint = 0"); // see WriteAheadLog
         writer.number("PRAGMA journal_size_limit = -1");
         InternalTables.prepare(writer, writer.limits());
@@ -131,6 +134,10 @@ final class OpenDatabase {
 
     Path file() {
         return file;
+    }
+
+    WorkMeter meter() {
+        return meter;
     }
 
     DatabaseHandle handle() {
@@ -265,6 +272,7 @@ final class OpenDatabase {
     void readSchemaAnew() throws SQLException {
         writer.settings().use(Settings.NONE); // reverse_unordered_selects would reverse the statistics too
         writer.execute("PRAGMA writable_schema = RESET");
+        meter.schemaLoad();
         writer.use(limits); // the limits depend on the longest definition
         schemaVersion = writer.number("PRAGMA main.schema_version");
         List<SchemaObject> objects = SchemaReader.of(writer.connection()).objects();

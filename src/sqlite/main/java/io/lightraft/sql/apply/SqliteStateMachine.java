@@ -30,6 +30,7 @@ import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.FileUser;
 import io.lightraft.sql.connection.NodeFault;
 import io.lightraft.sql.connection.SqliteConnections;
+import io.lightraft.sql.connection.WorkMeter;
 import io.lightraft.sql.connection.WriteAheadLog;
 import io.lightraft.sql.connection.WriteGate;
 import io.lightraft.sql.function.MathFingerprint;
@@ -117,6 +118,11 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
 
     public Path file() {
         return database.file();
+    }
+
+    /** Returns the meter of the connection that applies entries. */
+    public WorkMeter meter() {
+        return database.meter();
     }
 
     public ClusterLimits limits() {

@@ -114,7 +114,7 @@ final class StatementRunner implements AutoCloseable {
         largest = rules.watchesLargestRowid() ? new LargestRowid(writer, current, rules) : null;
         functions = new DeterministicFunctions(writer.connection(), limits.maxValueBytes(), ofFunctions);
         ofNode = new NodeFunctions(writer.connection(), rules);
-        budget.attach(writer.connection());
+        budget.attach(writer.connection(), steps -> writer.meter().steps(steps));
         textLimits = new TextLimits(writer, current, rules);
     }
 

@@ -56,6 +56,7 @@ public final class Prepared extends JDBC4PreparedStatement {
 
     /** Runs the statement up to its first row, and returns whether there is one. */
     boolean start() throws SQLException {
+        WorkMeter.of(conn).statement(entry.sql());
         running = getDatabase().execute(this, batch);
         return running;
     }

@@ -21,7 +21,6 @@ import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteLimits;
 import org.sqlite.SQLiteOpenMode;
-import org.sqlite.jdbc4.JDBC4Connection;
 
 /**
  * Opens connections to the database file, and pins every option that could change what a statement does. Users' SQL
@@ -146,7 +145,7 @@ public final class SqliteConnections {
         config.setGetGeneratedKeys(false);
         config.setOpenMode(SQLiteOpenMode.NOMUTEX); // the driver locks the connection around each call
         config.setBusyTimeout(BUSY_TIMEOUT_MILLIS);
-        SQLiteConnection connection = new JDBC4Connection("jdbc:sqlite:" + file, file, config.toProperties());
+        SQLiteConnection connection = new MeteredConnection(file, config.toProperties());
         try {
             // The driver's default of a million bytes is too low: one longer definition makes the schema unreadable.
             connection.setLimit(SQLiteLimits.SQLITE_LIMIT_SQL_LENGTH, Integer.MAX_VALUE);

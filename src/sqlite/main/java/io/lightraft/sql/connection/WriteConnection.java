@@ -58,6 +58,16 @@ public final class WriteConnection implements AutoCloseable {
         return file;
     }
 
+    /** Reports its work from now on. Opening it counts as a load of the schema. */
+    public void reportTo(WorkMeter meter) {
+        ((MeteredConnection) connection).meter = meter;
+        meter.schemaLoad();
+    }
+
+    public WorkMeter meter() {
+        return WorkMeter.of(connection);
+    }
+
     public ClusterLimits limits() {
         return limits;
     }

@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 import org.sqlite.ProgressHandler;
 import org.sqlite.SQLiteConnection;
@@ -44,8 +45,11 @@ public final class StepBudget extends ProgressHandler {
     private long left;
     private boolean counting;
     private BooleanSupplier stop = () -> false;
+    private IntConsumer meter = steps -> {};
 
-    public void attach(SQLiteConnection connection) throws SQLException {
+    /** @param meter is told of all steps, counted or not */
+    public void attach(SQLiteConnection connection, IntConsumer meter) throws SQLException {
+        this.meter = meter;
         setHandler(connection, STRIDE, this);
     }
 
@@ -94,6 +98,7 @@ public final class StepBudget extends ProgressHandler {
 
     @Override
     protected int progress() {
+        meter.accept(STRIDE);
         if (counting) {
             left -= STRIDE;
         }

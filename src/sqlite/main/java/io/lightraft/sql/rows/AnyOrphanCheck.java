@@ -38,7 +38,7 @@ final class AnyOrphanCheck implements ForeignKeyCheck {
 
     AnyOrphanCheck(WriteConnection writer) {
         statements = new RawStatements(writer.cache());
-        violations = new Spool(writer.file());
+        violations = new Spool(writer);
     }
 
     @Override

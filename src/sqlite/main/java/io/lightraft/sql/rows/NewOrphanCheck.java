@@ -46,8 +46,8 @@ final class NewOrphanCheck implements ForeignKeyCheck {
         this.writer = writer;
         this.setup = setup;
         statements = new RawStatements(writer.cache());
-        immediate = new KeyChanges(statements, new Spool(writer.file()));
-        deferred = new KeyChanges(statements, new Spool(writer.file()));
+        immediate = new KeyChanges(statements, new Spool(writer));
+        deferred = new KeyChanges(statements, new Spool(writer));
     }
 
     @Override

@@ -5,6 +5,8 @@ import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.lightraft.sql.connection.WorkMeter;
+import io.lightraft.sql.connection.WriteConnection;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
@@ -25,6 +27,7 @@ public final class Spool extends OutputStream {
     private static final int MAX_BUFFER_BYTES = 1 << 20;
 
     private final Path database;
+    private final WorkMeter meter;
 
     /** The bytes after those in the file. */
     private byte[] buffer = new byte[0];
@@ -35,8 +38,13 @@ public final class Spool extends OutputStream {
     private boolean isClosed;
 
     /** @param database the file beside which it keeps its own */
-    public Spool(Path database) {
+    public Spool(Path database, WorkMeter meter) {
         this.database = database;
+        this.meter = meter;
+    }
+
+    public Spool(WriteConnection writer) {
+        this(writer.file(), writer.meter());
     }
 
     public long size() {
@@ -71,6 +79,7 @@ public final class Spool extends OutputStream {
             while (full.hasRemaining()) {
                 file().write(full, inFile + full.position());
             }
+            meter.spilled(buffered);
             inFile += buffered;
             buffered = 0;
         } else if (buffered == buffer.length) {

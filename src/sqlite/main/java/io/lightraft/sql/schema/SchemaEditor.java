@@ -4,6 +4,7 @@ import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.connection.Cleanup;
 import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.connection.SqliteConnections;
+import io.lightraft.sql.connection.WorkMeter;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
@@ -304,6 +305,7 @@ public final class SchemaEditor {
 
     /** Makes SQLite read the schema again. Call it after an edit was rolled back, which SQLite doesn't notice. */
     public void reload() throws SQLException {
+        WorkMeter.of(connection).schemaLoad();
         SqliteConnections.execute(connection, "PRAGMA writable_schema = RESET"); // also turns it off
     }
 

@@ -22,7 +22,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
+import org.sqlite.ProgressHandler;
 import org.sqlite.SQLiteConnection;
 
 /** Runs commands on a plain SQLite connection, and begins and ends transactions explicitly. */
@@ -104,6 +106,22 @@ public final class PlainSqlite implements AutoCloseable {
 
     private String run(Statement statement) {
         return shown(statement, result(statement));
+    }
+
+    /** Returns a count of the steps that SQLite takes from now on. */
+    public AtomicLong countSteps() throws SQLException {
+        AtomicLong steps = new AtomicLong();
+        ProgressHandler.setHandler(
+                connection,
+                /* vmCalls= */ 1,
+                new ProgressHandler() {
+                    @Override
+                    protected int progress() {
+                        steps.incrementAndGet();
+                        return 0;
+                    }
+                });
+        return steps;
     }
 
     /** Runs a statement and returns its result. Only SQLite's own errors count as failures here. */

@@ -3,6 +3,7 @@ package io.lightraft.sql.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.lightraft.sql.connection.WorkMeter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -29,7 +30,7 @@ class SpoolTests {
     void readsAnyRangeAndKeepsOnlyAMegabyteInTheHeap() throws IOException {
         byte[] all = bytes(3 * MIB + 5);
         int[] edges = {0, 1, MIB, 3 * MIB - 1, 3 * MIB, all.length};
-        try (Spool spool = new Spool(directory.resolve("a"))) {
+        try (Spool spool = new Spool(directory.resolve("a"), new WorkMeter())) {
             spool.write(all[0]);
             spool.write(all, 1, all.length - 1);
 
@@ -52,7 +53,7 @@ class SpoolTests {
         byte[] second = bytes(MIB + 1);
         byte[] expected = Arrays.copyOf(first, kept + second.length);
         System.arraycopy(second, 0, expected, kept, second.length);
-        try (Spool spool = new Spool(directory.resolve("a"))) {
+        try (Spool spool = new Spool(directory.resolve("a"), new WorkMeter())) {
             spool.write(first);
             spool.truncate(kept);
             spool.write(second);
@@ -64,7 +65,7 @@ class SpoolTests {
 
     @Test
     void leavesNoFileAndOpensNoneOnceItIsClosed() throws IOException {
-        Spool spool = new Spool(directory.resolve("a"));
+        Spool spool = new Spool(directory.resolve("a"), new WorkMeter());
         spool.write(bytes(MIB + 1));
 
         spool.close();

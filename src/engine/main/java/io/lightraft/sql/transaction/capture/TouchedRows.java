@@ -52,7 +52,7 @@ final class TouchedRows implements AutoCloseable {
         this.writer = writer;
         this.context = context;
         statements = new RawStatements(writer.cache());
-        differences = new Differences(statements, ownTable, context, out, new Spool(writer.file()));
+        differences = new Differences(statements, ownTable, context, out, new Spool(writer));
     }
 
     /** The first call for a key comes before any change to its row. */
@@ -204,6 +204,7 @@ final class TouchedRows implements AutoCloseable {
     @Override
     public void close() throws SQLException {
         differences.close();
+        writer.meter().spilled(before.fileBytes());
         before.clear();
     }
 }

@@ -18,6 +18,7 @@ import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.PageCache;
 import io.lightraft.sql.connection.SqliteConnections;
+import io.lightraft.sql.connection.WorkMeter;
 import io.lightraft.sql.connection.WriteAheadLog;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.connection.WriteGate;
@@ -124,7 +125,8 @@ public final class TransactionConnection {
     /** Set after a schema change or a failure, so that the pool closes it. */
     private volatile boolean unfitForReuse;
 
-    TransactionConnection(SqliteStateMachine machine, Watchdog watchdog, TransactionTime time) throws SQLException {
+    TransactionConnection(SqliteStateMachine machine, Watchdog watchdog, TransactionTime time, WorkMeter meter)
+            throws SQLException {
         this.time = time;
         this.machine = machine;
         gate = machine.writeGate();
@@ -139,6 +141,7 @@ public final class TransactionConnection {
         } finally {
             machine.openingLock().unlock();
         }
+        writer.reportTo(meter);
         writer.trustSchemaWhile(() -> gate.isSurelyCurrent(generation));
         analyzer = machine.analyzer();
 

@@ -6,6 +6,7 @@ import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.connection.PageCache;
+import io.lightraft.sql.connection.WorkMeter;
 import io.lightraft.sql.transaction.outcome.EndReason;
 import io.lightraft.sql.transaction.outcome.Ending;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
@@ -37,6 +38,7 @@ public final class TransactionConnections {
     private final SqliteStateMachine machine;
     private final Watchdog watchdog;
     private final TransactionTime time;
+    private final WorkMeter meter = new WorkMeter();
     /** Most recently used first. */
     private final Deque<Idle> idle = new ArrayDeque<>();
 
@@ -57,6 +59,11 @@ public final class TransactionConnections {
 
     public TransactionTime time() {
         return time;
+    }
+
+    /** Returns the meter of all its connections. */
+    public WorkMeter meter() {
+        return meter;
     }
 
     /** Lends a connection whose first statement takes a snapshot. */
@@ -94,7 +101,7 @@ public final class TransactionConnections {
                 if (mayBeRefused && !OpenFiles.OF_PROCESS.tryTake(DESCRIPTORS)) {
                     throw EndReason.TOO_MANY_FILES.exception();
                 }
-                connection = new TransactionConnection(machine, watchdog, time);
+                connection = new TransactionConnection(machine, watchdog, time, meter);
             }
             connection.keepFewStatements(isOneOfMany);
             connection.begin(session, writes);

@@ -28,6 +28,6 @@ public record RecordServices(
         BooleanSupplier hasWriteSets) {
 
     Spool newSpool() {
-        return new Spool(database);
+        return new Spool(database, connections.meter());
     }
 }
