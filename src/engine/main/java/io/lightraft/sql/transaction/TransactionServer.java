@@ -212,6 +212,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
                         stats.fallbacks(),
                         machine.file(),
                         limits.recordedBytes(),
+                        replicator::isLowOnDisk,
                         () -> new Rules(machine.rules().inForce().getAsInt()).hasWriteSets()),
                 stats,
                 time,

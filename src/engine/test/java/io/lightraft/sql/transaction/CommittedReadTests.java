@@ -70,6 +70,7 @@ class CommittedReadTests {
                         leader.server.stats().fallbacks(),
                         leader.machine.file(),
                         Long.MAX_VALUE,
+                        () -> false,
                         () -> true));
         TransactionConnection writer = connections.beginWriting(record.session(), /* withHooks= */ false);
         new Replayer(record, writer).replayOnCommitted();

@@ -140,6 +140,22 @@ class FallbackTests {
     }
 
     @Test
+    void onAFullDiskALargeDeleteIsLoggedAsAStatement() {
+        try (ScriptedLeader leader = new ScriptedLeader(directory.resolve("db"))) {
+            leader.create(
+                    "CREATE TABLE event(id INTEGER PRIMARY KEY, a, b)",
+                    "WITH RECURSIVE s(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM s LIMIT 25000)"
+                            + " INSERT INTO event SELECT i, zeroblob(60), zeroblob(60) FROM s");
+            leader.log.runLowOnDisk();
+
+            assertThat(leader.client(BEGIN, "DELETE FROM event", "COMMIT").rows("SELECT count(*) FROM event"))
+                    .isEqualTo("0");
+            assertThat(leader.server.stats().fallbacks().total(FallbackCause.DISK_SPACE))
+                    .isOne();
+        }
+    }
+
+    @Test
     void aTransactionIsCountedOnceAlsoIfItHadTheLockBefore() {
         try (ScriptedLeader leader = new ScriptedLeader(directory.resolve("db"))) {
             leader.create(SCHEMA);

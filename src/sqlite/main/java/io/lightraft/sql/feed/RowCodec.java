@@ -82,6 +82,8 @@ public final class RowCodec {
                 size += Integer.BYTES;
             } else if (value instanceof Number) {
                 size += Long.BYTES;
+            } else if (value instanceof Change.Omitted) {
+                size += Integer.BYTES + SHA256_BYTES;
             } else if (value != null) {
                 size += Integer.BYTES + content(value).length;
             }

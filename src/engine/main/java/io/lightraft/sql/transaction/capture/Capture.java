@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +47,8 @@ public final class Capture {
             Predicate<String> drawsFrom,
             boolean locksParents,
             int maxLocks,
-            long maxBytes) {}
+            long maxBytes,
+            BooleanSupplier isLowOnDisk) {}
 
     public interface Write {
         StatementResult run(String sql) throws SQLException, TransactionLost;

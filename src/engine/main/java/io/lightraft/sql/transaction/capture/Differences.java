@@ -87,10 +87,10 @@ final class Differences implements AutoCloseable {
     }
 
     /** A row is empty on the side where it is absent. */
-    void addRow(StoredTable table, List<@Nullable Object> old, List<@Nullable Object> now, boolean locksUnchanged)
+    void addRow(StoredTable table, OldRows.OldRow old, List<@Nullable Object> now, boolean locksUnchanged)
             throws SQLException, IOException {
-        if (!old.isEmpty()) {
-            addOldRow(table, old, now, locksUnchanged);
+        if (!old.values().isEmpty()) {
+            addOldRow(table, old.values(), old.hash(), now, locksUnchanged);
         } else if (!now.isEmpty()) {
             insert(table, now, NO_COLUMNS);
             lockNewRow(table, now);
@@ -111,7 +111,11 @@ final class Differences implements AutoCloseable {
     }
 
     private void addOldRow(
-            StoredTable table, List<@Nullable Object> old, List<@Nullable Object> now, boolean locksUnchanged)
+            StoredTable table,
+            List<@Nullable Object> old,
+            long oldHash,
+            List<@Nullable Object> now,
+            boolean locksUnchanged)
             throws SQLException, IOException {
         BitSet changed = new BitSet();
         List<@Nullable Object> values = new ArrayList<>();
@@ -139,7 +143,7 @@ final class Differences implements AutoCloseable {
                 && table.isSequence()
                 && !isOwn(table)
                 && context.drawsFrom().test(nameOf(table))) {
-            new ChangeWriter(drawn).write(table, new RowChange.Update(key, table.hashOf(old), changed, values));
+            new ChangeWriter(drawn).write(table, new RowChange.Update(key, oldHash, changed, values));
             sequences.add(nameOf(table));
             drawnRows.add(lockOf(table, old), LockMode.NO_KEY_UPDATE);
             return;
@@ -152,15 +156,15 @@ final class Differences implements AutoCloseable {
         }
         hasRecords = true;
         if (isUnchanged) {
-            changes.write(table, new RowChange.Lock(key, table.hashOf(old)));
+            changes.write(table, new RowChange.Lock(key, oldHash));
             return;
         }
         tables.add(nameOf(table));
         if (losesKey) {
-            changes.write(table, new RowChange.Delete(key, table.hashOf(old)));
+            changes.write(table, new RowChange.Delete(key, oldHash));
             withRemovals.add(nameOf(table));
         } else {
-            changes.write(table, new RowChange.Update(key, table.hashOf(old), changed, values));
+            changes.write(table, new RowChange.Update(key, oldHash, changed, values));
         }
         if (!now.isEmpty()) {
             lockKeys(table, old, now, newKeys);

@@ -3,7 +3,6 @@ package io.lightraft.sql.transaction.capture;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.feed.RawStatements;
 import io.lightraft.sql.feed.RowCodec;
-import io.lightraft.sql.feed.SavedRows;
 import io.lightraft.sql.rows.Spool;
 import io.lightraft.sql.rows.StoredTable;
 import io.lightraft.sql.transaction.report.FallbackCause;
@@ -11,11 +10,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -23,9 +20,6 @@ import org.jspecify.annotations.Nullable;
 
 /** What the hooks report during one statement: above all each row that it touches, as it was before. */
 final class TouchedRows implements AutoCloseable {
-
-    /** Stands for a row that doesn't exist. No encoded row is empty. */
-    private static final byte[] ABSENT = {};
 
     /** A row that only makes SQLite choose a higher rowid. No statement ever sees it. */
     private record Ghost(String table, long rowid) {}
@@ -35,10 +29,7 @@ final class TouchedRows implements AutoCloseable {
     private final Capture.Context context;
     private final Differences differences;
 
-    /** By their table's position in {@link #tables}, followed by their key. */
-    private final SavedRows before = new SavedRows();
-
-    private final List<StoredTable> tables = new ArrayList<>(2);
+    private final OldRows before;
 
     /** The tables whose counters of AUTOINCREMENT may have advanced. */
     private final Set<StoredTable> counted = new LinkedHashSet<>(2);
@@ -52,29 +43,21 @@ final class TouchedRows implements AutoCloseable {
         this.writer = writer;
         this.context = context;
         statements = new RawStatements(writer.cache());
+        before = new OldRows(writer.meter());
         differences = new Differences(statements, ownTable, context, out, new Spool(writer));
     }
 
     /** The first call for a key comes before any change to its row. */
     void touch(StoredTable table, List<@Nullable Object> key) throws SQLException, CaptureRefusedException {
-        if (!tables.contains(table)) {
-            tables.add(table);
-        }
-        byte[] name = nameOf(table, key);
+        byte[] name = before.nameOf(table, key);
         if (!before.has(name)) {
-            List<@Nullable Object> row = read(table, key);
-            before.save(name, row.isEmpty() ? ABSENT : RowCodec.encode(row));
+            before.save(name, table, read(table, key));
             if (before.fileBytes() > context.maxBytes()) {
                 throw new CaptureRefusedException(FallbackCause.TOO_MANY_BYTES);
+            } else if (before.fileBytes() > 0 && context.isLowOnDisk().getAsBoolean()) {
+                throw new CaptureRefusedException(FallbackCause.DISK_SPACE); // a statement needs no space
             }
         }
-    }
-
-    private byte[] nameOf(StoredTable table, List<@Nullable Object> key) {
-        List<@Nullable Object> name = new ArrayList<>(1 + key.size());
-        name.add((long) tables.indexOf(table));
-        name.addAll(key);
-        return RowCodec.encode(name);
     }
 
     /** Returns the row with exactly this key: 'a' is not 'A', and 1 is not 1.0, even if the table takes them as one. */
@@ -147,7 +130,7 @@ final class TouchedRows implements AutoCloseable {
         }
         liftGhost();
         try {
-            if (!before.forEach((name, old) -> compare(RowCodec.decode(name), RowCodec.decode(old), hasFailed))) {
+            if (!before.forEach((table, key, old) -> compare(table, key, old, hasFailed))) {
                 throw new CaptureRefusedException(differences.exceededLimit().orElseThrow());
             }
         } catch (UncheckedIOException e) {
@@ -170,15 +153,14 @@ final class TouchedRows implements AutoCloseable {
     }
 
     /** Returns whether the changes are still within their limits. */
-    private boolean compare(List<@Nullable Object> name, List<@Nullable Object> old, boolean hasFailed)
+    private boolean compare(StoredTable table, List<@Nullable Object> key, OldRows.OldRow old, boolean hasFailed)
             throws SQLException {
-        StoredTable table = tables.get(((Long) Objects.requireNonNull(name.get(0))).intValue());
-        List<@Nullable Object> now = read(table, name.subList(1, name.size()));
-        if (old.isEmpty() && table.hasAutoincrement()) {
+        List<@Nullable Object> now = read(table, key);
+        if (old.values().isEmpty() && table.hasAutoincrement()) {
             counted.add(table);
         }
         try {
-            differences.addRow(table, old, now, /* locksUnchanged= */ !hasFailed);
+            differences.addRow(table, old.completedFrom(now), now, /* locksUnchanged= */ !hasFailed);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -204,7 +186,6 @@ final class TouchedRows implements AutoCloseable {
     @Override
     public void close() throws SQLException {
         differences.close();
-        writer.meter().spilled(before.fileBytes());
-        before.clear();
+        before.close();
     }
 }

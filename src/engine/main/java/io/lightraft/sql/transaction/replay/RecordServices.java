@@ -25,6 +25,7 @@ public record RecordServices(
         FallbackCounts fallbacks,
         Path database,
         long maxRowBytes,
+        BooleanSupplier isLowOnDisk,
         BooleanSupplier hasWriteSets) {
 
     Spool newSpool() {

@@ -395,7 +395,8 @@ public final class TransactionRecord implements AutoCloseable {
                         && !steps.mayHaveWritten(TableSet.of(sequence)),
                 settings().has(Setting.FOREIGN_KEYS),
                 Math.min(locker.room(), locker.limitPerWrite()),
-                services.maxRowBytes() - writeSet().bytes());
+                services.maxRowBytes() - writeSet().bytes(),
+                services.isLowOnDisk());
         connection.continueFrom(sessionCounts);
         return connection.capture(text, write, tables, context, writeSet().spool());
     }
