@@ -27,6 +27,7 @@ import io.lightraft.sql.transaction.statement.Outcome;
 import io.lightraft.sql.transaction.statement.Workspace;
 import io.lightraft.sql.watchdog.Watchdog;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -75,7 +76,13 @@ class CommittedReadTests {
         TransactionConnection writer = connections.beginWriting(record.session(), /* withHooks= */ false);
         new Replayer(record, writer).replayOnCommitted();
         Attempt.Request write = new Attempt.Request(
-                Statement.of(WRITE), SqlText.parse(WRITE), LockTable.IfTaken.WAIT, Attempt.Logging.WRITES, 0, true);
+                Statement.of(WRITE),
+                SqlText.parse(WRITE),
+                LockTable.IfTaken.WAIT,
+                Attempt.Logging.WRITES,
+                0,
+                true,
+                Optional.empty());
         new Attempt(record, Workspace.own(writer, true), write).run();
         connections.release(writer);
         read = new CommittedRead(record, Statement.of(READ), SqlText.parse(READ));

@@ -4,15 +4,9 @@ package io.lightraft.sql.transaction;
 enum PlantedRowLockBug {
     // The private schema
     DROPPED_HOOKS_ARE_NOT_LOADED_AGAIN(
-            "rows/PrivateSchema.java",
-            "!inUse.containsAll(names) || !isLoaded()",
-            "!inUse.containsAll(names)",
-            "accounts"),
+            "rows/PrivateSchema.java", "containsAll(names) || !isLoaded()", "containsAll(names)", "accounts"),
     A_TABLE_OF_A_TRIGGER_HAS_NO_HOOKS(
-            "transaction/capture/Capture.java",
-            "schema.allTables() : tables.names()",
-            "schema.allTables() : List.of(text.table())",
-            "triggers that count"),
+            "transaction/capture/Capture.java", ": tables.names()", ": List.of(text.table())", "triggers that count"),
 
     // Aliases
     APPLIED_ROWS_SET_OFF_TRIGGERS(

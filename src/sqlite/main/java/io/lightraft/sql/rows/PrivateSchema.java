@@ -17,6 +17,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,6 +25,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Definitions that only one connection sees, and that the file never has: a {@link TableAlias} for each table in use, and
@@ -50,6 +54,28 @@ public final class PrivateSchema {
         void run(Cleanup statements) throws SQLException;
     }
 
+    /** What has been loaded since the schema last changed. It outlasts the definitions, which then all come back at once. */
+    private static final class Use {
+        /** In lower case. */
+        final Set<String> tables = new TreeSet<>();
+
+        final Map<String, TableAlias> aliases = new HashMap<>();
+
+        /** The tables whose aliases SQLite has read as it reads the originals. */
+        final Set<String> checked = new HashSet<>();
+
+        /** How often tables were added. */
+        int additions;
+    }
+
+    private static final Logger LOG = LoggerFactory.getLogger(PrivateSchema.class);
+
+    /**
+     * Adding a table makes SQLite read the whole schema again. That many reads cost about as much as describing all tables,
+     * however many there are, so the last of them loads all. A migration that writes a few tables after each step never does.
+     */
+    private static final int MAX_ADDITIONS = 12;
+
     private static final String CANARY = WriteConnection.ALIAS_PREFIX + "loaded";
     private static final String READ_CANARY = "SELECT 1 FROM main." + CANARY + " LIMIT 0";
 
@@ -59,16 +85,19 @@ public final class PrivateSchema {
     private final SchemaEditor editor;
     private final SchemaReader reader;
     private final CurrentSchema.Fact<Map<String, Optional<StoredTable>>> descriptions;
-    private final CurrentSchema.Fact<List<String>> allTables;
-    private final SchemaListing listing;
+    private final CurrentSchema.Fact<Map<String, List<String>>> reaches;
 
-    /** In lower case. It outlasts the loaded definitions, which then all come back at once. */
-    private final Set<String> inUse = new TreeSet<>();
+    /** The user's tables, in lower case. */
+    private final CurrentSchema.Fact<Set<String>> allTables;
+
+    private final CurrentSchema.Fact<Use> use;
+    private final SchemaListing listing;
 
     /** The tables whose aliases were loaded last; empty after {@link #unload}. */
     private Optional<Map<String, StoredTable>> loaded = Optional.empty();
 
     private Optional<Hooks> hooks = Optional.empty();
+    private Interlude aroundLoads = Cleanup::close;
 
     /** The {@link #transaction} of the last write. */
     private long writtenIn = -1;
@@ -80,9 +109,11 @@ public final class PrivateSchema {
         editor = new SchemaEditor(writer.connection(), "main");
         reader = SchemaReader.of(writer.connection());
         descriptions = current.fact(HashMap::new);
+        use = current.fact(Use::new);
+        reaches = current.fact(HashMap::new);
         allTables = current.fact(() -> {
             TableList.learnViews(writer.connection());
-            return reader.tableNames().stream().map(AsciiCase::lower).toList();
+            return reader.tableNames().stream().map(AsciiCase::lower).collect(Collectors.toSet());
         });
         listing = new SchemaListing(current);
     }
@@ -97,13 +128,29 @@ public final class PrivateSchema {
         return interlude;
     }
 
+    /** Sets what runs each load. A load is no part of the work of the statement that happens to need it. */
+    public void runLoadsIn(Interlude around) {
+        aroundLoads = around;
+    }
+
     public boolean hasHooks() {
         return hooks.isPresent();
     }
 
-    /** Returns the names of the user's tables, in lower case. */
-    public List<String> allTables() throws SQLException {
-        return allTables.get();
+    /** Returns the user's tables that a write to a table or view may change, to judge by the definitions. */
+    public List<String> reachOf(String table) throws SQLException {
+        if (current.main().find(table) == null) {
+            return List.of();
+        }
+        Map<String, List<String>> known = reaches.get();
+        if (!known.containsKey(table)) {
+            known.put(
+                    table,
+                    current.main().reachOf(table).stream()
+                            .filter(allTables.get()::contains)
+                            .toList());
+        }
+        return known.get(table);
     }
 
     /** Describes a table for reading its rows. The name is in lower case. */
@@ -111,7 +158,7 @@ public final class PrivateSchema {
         Optional<StoredTable> known = descriptions.get().get(name);
         if (known == null) {
             try {
-                known = StoredTable.describe(name, current.main(), reader);
+                known = StoredTable.describe(name, current.main(), reader.knowing(current.main()));
             } catch (SQLException e) {
                 if (!SqlErrors.isDeterministic(e)) {
                     throw e;
@@ -133,18 +180,51 @@ public final class PrivateSchema {
         List<String> names = new ArrayList<>(tables);
         names.remove(WriteAccess.SEQUENCES); // it is written as it is
 
-        if (!inUse.containsAll(names) || !isLoaded()) {
-            inUse.addAll(names);
-            reloading(this::loadAll);
-            // Which other tables are in use differs between nodes, so they must not decide about these.
-            if (loaded.isEmpty() && inUse.retainAll(names)) {
-                reloading(this::loadAll);
-            }
-            if (loaded.isEmpty()) {
-                inUse.clear();
-            }
+        if (!use.get().tables.containsAll(names) || !isLoaded()) {
+            reloading(() -> loadWith(names));
         }
         return loaded;
+    }
+
+    private void loadWith(List<String> names) throws SQLException {
+        loaded = Optional.empty();
+        if (!reader.objects().equals(current.main().objects())) {
+            current.invalidate(); // an outdated root page would be fatal
+        }
+        Use known = use.get();
+        if (known.tables.addAll(names) && ++known.additions == MAX_ADDITIONS) {
+            addAllTables(known);
+        }
+        loadAll(known);
+        // Which other tables are in use differs between nodes, so they must not decide about these.
+        if (loaded.isEmpty() && known.tables.retainAll(names)) {
+            loadAll(known);
+        }
+        if (loaded.isEmpty()) {
+            known.tables.clear();
+        }
+    }
+
+    /** A table that can't be described must fail only the writes that need it. */
+    private void addAllTables(Use known) throws SQLException {
+        for (String name : allTables.get()) {
+            try {
+                aliasOf(name, known);
+                known.tables.add(name);
+            } catch (RuntimeException e) {
+                LOG.warn("Can't describe the table {}", name, e);
+            }
+        }
+    }
+
+    /** Empty for a table whose rows can't be written, or are written through a module. */
+    private Optional<TableAlias> aliasOf(String name, Use known) throws SQLException {
+        Optional<StoredTable> table =
+                describe(name).filter(found -> found.fullText().isEmpty());
+        if (table.isPresent() && !known.aliases.containsKey(name)) {
+            known.aliases.put(name, new TableAlias(table.get(), current.main(), reader.knowing(current.main())));
+        }
+        return Optional.ofNullable(known.aliases.get(name));
     }
 
     /** Whether SQLite still has the definitions. A rollback drops them if its transaction has changed a schema. */
@@ -162,25 +242,20 @@ public final class PrivateSchema {
         return loaded.isPresent();
     }
 
-    private void loadAll() throws SQLException {
-        loaded = Optional.empty();
-        if (!reader.objects().equals(current.main().objects())) {
-            current.invalidate(); // an outdated root page would be fatal
-        }
+    private void loadAll(Use known) throws SQLException {
         SchemaCatalog catalog = current.main();
         Map<String, StoredTable> tables = new TreeMap<>();
         Map<String, TableAlias> aliases = new TreeMap<>();
-        for (String name : inUse) {
-            Optional<StoredTable> table = describe(name);
-            table.ifPresent(found -> tables.put(name, found));
-            if (table.isPresent() && table.get().fullText().isEmpty()) {
-                aliases.put(name, new TableAlias(table.get(), catalog, reader));
-            }
+        for (String name : known.tables) {
+            describe(name).ifPresent(found -> tables.put(name, found));
+            aliasOf(name, known).ifPresent(alias -> aliases.put(name, alias));
         }
         while (editor.overlay(overlayOf(tables, aliases.values(), catalog))) {
             List<String> wrong = new ArrayList<>();
             for (Map.Entry<String, TableAlias> alias : aliases.entrySet()) {
-                if (!alias.getValue().matchesOriginal(reader)) {
+                if (known.checked.contains(alias.getKey()) || alias.getValue().matchesOriginal(reader)) {
+                    known.checked.add(alias.getKey());
+                } else {
                     wrong.add(alias.getKey());
                 }
             }
@@ -194,7 +269,8 @@ public final class PrivateSchema {
     }
 
     private SchemaEditor.Overlay overlayOf(
-            Map<String, StoredTable> tables, Collection<TableAlias> aliases, SchemaCatalog catalog) {
+            Map<String, StoredTable> tables, Collection<TableAlias> aliases, SchemaCatalog catalog)
+            throws SQLException {
         int sparePage = Objects.requireNonNull(catalog.find("_lightraft_state")).rootPage();
         List<SchemaObject> added = new ArrayList<>();
         added.add(
@@ -203,7 +279,7 @@ public final class PrivateSchema {
         if (hooks.isEmpty()) {
             return new SchemaEditor.Overlay(added, List.of());
         }
-        Set<String> others = new TreeSet<>(inUse);
+        Set<String> others = new TreeSet<>(use.get().tables);
         others.removeAll(tables.keySet());
         SchemaEditor.Overlay own = hooks.get().on(tables, others, catalog, sparePage);
         added.addAll(own.added());
@@ -236,8 +312,12 @@ public final class PrivateSchema {
         return writer.transactions() + writer.rollbacks();
     }
 
-    /** Whether and when a node reads the schema again must show in no result. */
     private void reloading(Cleanup reload) throws SQLException {
+        aroundLoads.run(() -> reloadUnnoticed(reload));
+    }
+
+    /** Whether and when a node reads the schema again must show in no result. */
+    private void reloadUnnoticed(Cleanup reload) throws SQLException {
         boolean affectsVirtualTables = writtenIn == transaction() && reader.hasVirtualTables();
         boolean isReversed = Queries.list(
                         writer.connection(), "PRAGMA reverse_unordered_selects", row -> row.getBoolean(1))

@@ -115,10 +115,8 @@ public final class StoredTable {
 
     /** Indexes are left out: every node keeps up those that it has when it applies a row. */
     private static List<String> definitionsOf(SchemaObject table, SchemaCatalog catalog) {
-        String name = AsciiCase.lower(table.name());
-        return catalog.objects().stream()
+        return catalog.objectsOf(table.name()).stream()
                 .filter(object -> object.type() != SchemaObject.Type.INDEX)
-                .filter(object -> AsciiCase.lower(object.table()).equals(name))
                 .map(SchemaObject::sql)
                 .sorted()
                 .toList();

@@ -6,6 +6,8 @@ import io.lightraft.sql.text.Token;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -25,6 +27,12 @@ public final class SchemaCatalog {
     private final Map<String, SchemaObject> byName = new HashMap<>();
     private final Map<Integer, SchemaObject> byRootPage = new HashMap<>();
 
+    /** The definition, indexes and triggers of each table or view, by its name in lower case. */
+    private final Map<String, List<SchemaObject>> byTable = new HashMap<>();
+
+    /** By the names of their parents, in lower case; null until it is needed. */
+    private volatile @Nullable Map<String, List<SchemaObject>> children;
+
     /** In lower case; null until it is needed. */
     private volatile @Nullable Set<String> words;
 
@@ -34,6 +42,8 @@ public final class SchemaCatalog {
             if (object.type() != SchemaObject.Type.TRIGGER) { // triggers have a namespace of their own
                 byName.put(AsciiCase.lower(object.name()), object);
             }
+            byTable.computeIfAbsent(AsciiCase.lower(object.table()), table -> new ArrayList<>())
+                    .add(object);
             if (object.rootPage() > 0) {
                 byRootPage.put(object.rootPage(), object);
             }
@@ -85,12 +95,24 @@ public final class SchemaCatalog {
         return byName.get(AsciiCase.lower(name));
     }
 
+    /** Returns a table or view together with its indexes and triggers. */
+    public List<SchemaObject> objectsOf(String table) {
+        return Collections.unmodifiableList(byTable.getOrDefault(AsciiCase.lower(table), List.of()));
+    }
+
     /** Returns the tables that have a foreign key to a table. That may include the table itself. */
     public List<SchemaObject> childrenOf(String table) {
-        String name = AsciiCase.lower(table);
-        return objects.stream()
-                .filter(object -> object.parents().contains(name))
-                .toList();
+        Map<String, List<SchemaObject>> known = children;
+        if (known == null) {
+            known = new HashMap<>();
+            for (SchemaObject child : objects) {
+                for (String parent : child.parents()) {
+                    known.computeIfAbsent(parent, name -> new ArrayList<>()).add(child);
+                }
+            }
+            children = known;
+        }
+        return Collections.unmodifiableList(known.getOrDefault(AsciiCase.lower(table), List.of()));
     }
 
     /**
@@ -98,11 +120,31 @@ public final class SchemaCatalog {
      * refers to it. The table need not exist yet.
      */
     public boolean mayPassOnWrites(String table) {
-        String name = AsciiCase.lower(table);
-        boolean runsCode = objects.stream()
-                .filter(object -> object.type() == SchemaObject.Type.TRIGGER || object.isVirtualTable())
-                .anyMatch(object -> AsciiCase.lower(object.table()).equals(name));
+        boolean runsCode = objectsOf(table).stream()
+                .anyMatch(object -> object.type() == SchemaObject.Type.TRIGGER || object.isVirtualTable());
         return runsCode || childrenOf(table).stream().anyMatch(SchemaCatalog::mayHaveKeyActions);
+    }
+
+    /**
+     * Returns all tables and views that a write to one of them may change: itself, those that its triggers name, its children
+     * with actions, and so on. The names are in lower case.
+     */
+    public Set<String> reachOf(String table) {
+        Set<String> reached = new LinkedHashSet<>();
+        Deque<String> pending = new ArrayDeque<>(List.of(table));
+        while (!pending.isEmpty()) {
+            String name = AsciiCase.lower(pending.remove());
+            if (reached.add(name)) {
+                objectsOf(name).stream()
+                        .filter(object -> object.type() == SchemaObject.Type.TRIGGER)
+                        .flatMap(trigger -> objectsNamedIn(trigger.sql()).stream())
+                        .forEach(named -> pending.add(named.table()));
+                childrenOf(name).stream()
+                        .filter(SchemaCatalog::mayHaveKeyActions)
+                        .forEach(child -> pending.add(child.name()));
+            }
+        }
+        return reached;
     }
 
     private static boolean mayHaveKeyActions(SchemaObject table) {

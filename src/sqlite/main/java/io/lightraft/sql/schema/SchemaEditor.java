@@ -12,8 +12,12 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -197,8 +201,11 @@ public final class SchemaEditor {
                 update("rowid = rowid + ? WHERE type = 'trigger' AND rowid <= ?", shift, last); // the last runs first
                 undo.push(() -> update("rowid = rowid - ?1 WHERE rowid > ?1", shift));
             }
+            Map<List<String>, Long> rowids = overlay.redefined.isEmpty() ? Map.of() : rowidsByTypeAndName();
             for (SchemaObject object : overlay.redefined) {
-                undo.push(redefine(object));
+                undo.push(redefine(
+                        object,
+                        Objects.requireNonNull(rowids.get(List.of(object.type().word(), object.name())))));
             }
             undo.push(addStatistics(overlay.added));
             reload();
@@ -218,19 +225,23 @@ public final class SchemaEditor {
         return isLoaded;
     }
 
+    /** The schema table has no index, so finding each of many objects by its name would take quadratic time. */
+    private Map<List<String>, Long> rowidsByTypeAndName() throws SQLException {
+        Map<List<String>, Long> rowids = new HashMap<>();
+        Queries.forEach(
+                connection,
+                "SELECT lower(type), name, rowid FROM " + schemaTable,
+                row -> rowids.put(List.of(row.getString(1), row.getString(2)), row.getLong(3)));
+        return rowids;
+    }
+
     /** Returns what undoes it. */
-    private Edit redefine(SchemaObject object) throws SQLException {
-        String row = " WHERE type = ? AND name = ?";
-        String type = object.type().word();
-        byte[] before = Queries.list(
-                        connection,
-                        "SELECT CAST(sql AS BLOB) FROM " + schemaTable + row,
-                        found -> found.getBytes(1),
-                        type,
-                        object.name())
+    private Edit redefine(SchemaObject object, long rowid) throws SQLException {
+        String query = "SELECT CAST(sql AS BLOB) FROM " + schemaTable + " WHERE rowid = ?";
+        byte[] before = Queries.list(connection, query, found -> found.getBytes(1), rowid)
                 .get(0);
-        update("sql = ?" + row, object.sql(), type, object.name());
-        return () -> update("sql = CAST(? AS TEXT)" + row, before, type, object.name());
+        update("sql = ? WHERE rowid = ?", object.sql(), rowid);
+        return () -> update("sql = CAST(? AS TEXT) WHERE rowid = ?", before, rowid);
     }
 
     /** With an index that has no statistics, SQLite would assume that its table has at least a thousand rows. */
@@ -242,12 +253,14 @@ public final class SchemaEditor {
         if (indexes.isEmpty() || !SchemaReader.of(connection).contains("sqlite_stat1")) {
             return () -> {};
         }
+        List<Long> rowids = new ArrayList<>();
         for (SchemaObject index : indexes) {
-            execute("INSERT INTO main.sqlite_stat1 VALUES(?, ?, '1')", index.table(), index.name());
+            String insert = "INSERT INTO main.sqlite_stat1 VALUES(?, ?, '1') RETURNING rowid";
+            rowids.addAll(Queries.list(connection, insert, row -> row.getLong(1), index.table(), index.name()));
         }
         return () -> {
-            for (SchemaObject index : indexes) {
-                execute("DELETE FROM main.sqlite_stat1 WHERE idx = ?", index.name());
+            for (long rowid : rowids) {
+                execute("DELETE FROM main.sqlite_stat1 WHERE rowid = ?", rowid);
             }
         };
     }

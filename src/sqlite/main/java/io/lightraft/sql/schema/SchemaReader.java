@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -84,11 +85,15 @@ public final class SchemaReader {
     private final Source source;
     private final String database;
 
+    /** Present if the caller knows the objects. */
+    private final Optional<SchemaCatalog> catalog;
+
     public SchemaReader(Source source) {
-        this(source, "main");
+        this(source, "main", Optional.empty());
     }
 
-    private SchemaReader(Source source, String database) {
+    private SchemaReader(Source source, String database, Optional<SchemaCatalog> catalog) {
+        this.catalog = catalog;
         this.source = source;
         this.database = database;
     }
@@ -108,7 +113,12 @@ public final class SchemaReader {
 
     /** Returns a reader for another database of the same connection: {@code temp}, or an attached one. */
     public SchemaReader in(String otherDatabase) {
-        return new SchemaReader(source, otherDatabase);
+        return new SchemaReader(source, otherDatabase, Optional.empty());
+    }
+
+    /** Returns a reader that finds definitions in the database's present catalog, where SQLite would scan them all for each. */
+    public SchemaReader knowing(SchemaCatalog present) {
+        return new SchemaReader(source, database, Optional.of(present));
     }
 
     /** Whether a user has created a temporary object. The query stays prepared, as it runs after each batch. */
@@ -295,7 +305,7 @@ public final class SchemaReader {
 
     private IndexDefinition index(Row listed, List<TableColumn> columns) throws SQLException {
         String name = listed.text("name");
-        SchemaObject index = find(name);
+        SchemaObject index = catalog.isPresent() ? catalog.get().find(name) : find(name);
         String definition = index == null ? "" : index.sql();
         SchemaText.Index written = definition.isEmpty() ? SchemaText.Index.NONE : SchemaText.index(definition);
         List<UniqueIndex.Term> terms = new ArrayList<>();

@@ -130,13 +130,13 @@ public final class Capture {
     /**
      * Runs an INSERT, UPDATE or DELETE, and appends its changes.
      *
-     * @param tables all that it may write
+     * @param tables all that it may write. A program doesn't tell them if it has virtual tables, or is too long
      */
     public Captured run(WriteText text, String sql, TableSet tables, Context context, Spool out, Write write)
             throws SQLException, TransactionLost, CaptureRefusedException {
         if (schema.listing().isIn(sql)) {
             throw new CaptureRefusedException(FallbackCause.PRAGMA_FUNCTION);
-        } else if (schema.load(tables.isAll() ? schema.allTables() : tables.names())
+        } else if (schema.load(tables.isAll() ? schema.reachOf(text.table()) : tables.names())
                 .isEmpty()) {
             throw new CaptureRefusedException(FallbackCause.UNSUPPORTED_TABLE);
         }

@@ -165,6 +165,7 @@ public final class TransactionConnection {
             steps.addAndGet(STEPS_PER_ROW);
             return workLimit.isExceeded() || watch.stopReason() != null;
         });
+        executor.privateSchema().runLoadsIn(load -> workLimit.leaveOut(load));
         writer.requireRowsOf(table -> onRowWritten != null);
         writer.onRowWritten((table, rowid) -> {
             if (onRowWritten != null) {

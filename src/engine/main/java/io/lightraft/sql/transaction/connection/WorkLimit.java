@@ -1,9 +1,11 @@
 package io.lightraft.sql.transaction.connection;
 
+import io.lightraft.sql.connection.Cleanup;
 import io.lightraft.sql.transaction.protocol.TransactionTime;
 import io.lightraft.sql.watchdog.StatementWatch;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
+import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -36,8 +38,9 @@ public final class WorkLimit implements StatementWatch.TimeLimit {
     private volatile BooleanSupplier isCancelled = () -> false;
     private final long threadId = Thread.currentThread().getId();
     private final TransactionTime time;
-    private final long startNanos;
-    private final long startCpuNanos = RECENT.get().at(System.nanoTime());
+    private volatile long startNanos;
+    private volatile boolean isPaused;
+    private volatile long startCpuNanos = RECENT.get().at(System.nanoTime());
 
     /**
      * @param steps counts the steps of a connection
@@ -67,6 +70,25 @@ public final class WorkLimit implements StatementWatch.TimeLimit {
         isCancelled = cancelled;
     }
 
+    /** Runs work on this limit's thread whose time doesn't count. Nothing but a cancellation stops it. */
+    void leaveOut(Cleanup work) throws SQLException {
+        if (this == NONE) {
+            work.close();
+            return;
+        }
+        long pausedNanos = time.nanoTime();
+        long pausedCpuNanos = cpuNanos(threadId);
+        isPaused = true;
+        try {
+            work.close();
+        } finally {
+            startNanos += time.nanoTime() - pausedNanos;
+            startCpuNanos += cpuNanos(threadId) - pausedCpuNanos;
+            isPaused = false;
+            RECENT.remove(); // or the next limit would count this work
+        }
+    }
+
     /** Counts SQLite's steps alone, so identical runs give the same. */
     public long usedSteps() {
         return steps.getAsLong() - startSteps;
@@ -86,13 +108,13 @@ public final class WorkLimit implements StatementWatch.TimeLimit {
         long nanos = maxSteps * NANOS_PER_STEP;
         return isCancelled.getAsBoolean()
                 || steps.getAsLong() - startSteps > maxSteps
-                || (time.nanoTime() - startNanos > nanos && usedNanos() > nanos);
+                || (!isPaused && time.nanoTime() - startNanos > nanos && usedNanos() > nanos);
     }
 
     @Override
     public boolean isExceeded(long watchedMillis) {
         long elapsed = Math.min(TimeUnit.MILLISECONDS.toNanos(watchedMillis), time.nanoTime() - startNanos);
-        return elapsed / MAX_SLOWDOWN > maxSteps * NANOS_PER_STEP || isExceeded();
+        return (!isPaused && elapsed / MAX_SLOWDOWN > maxSteps * NANOS_PER_STEP) || isExceeded();
     }
 
     /**

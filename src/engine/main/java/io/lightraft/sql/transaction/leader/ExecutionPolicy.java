@@ -63,6 +63,11 @@ final class ExecutionPolicy {
             this(fallback.reason(), Optional.of(fallback));
         }
 
+        /** Whether the next write is logged as a statement, for which a connection's hooks would have to be dropped. */
+        boolean isForStatement() {
+            return fallback.isPresent() || reason == LockReason.SCHEMA_CHANGE;
+        }
+
         LockCause causedBy(String statement) {
             return fallback.map(cause -> LockCause.of(cause, statement))
                     .orElseGet(() -> LockCause.of(reason, statement));

@@ -219,7 +219,8 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
         if (state instanceof Optimistic optimistic && optimistic.term() != lock.term()) {
             throw EndReason.LEADER_CHANGED.exception();
         }
-        ConnectionLease writer = openWriter(deadline);
+        boolean withHooks = record().state() == RecordState.WRITE_SET && !reason.isForStatement();
+        ConnectionLease writer = openWriter(withHooks, deadline);
         try {
             if (!holds(state, writer)) {
                 use(writer, connection -> {
@@ -237,7 +238,7 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
     }
 
     /** Returns a connection that may write until it is closed: its own if that has the latest snapshot, or a new one. */
-    private ConnectionLease openWriter(RequestDeadline deadline)
+    private ConnectionLease openWriter(boolean withHooks, RequestDeadline deadline)
             throws SQLException, TransactionLost, TransactionEndedException {
         WriteGate gate = leader.machine().writeGate();
         if (!gate.enter(deadline.remaining())) {
@@ -248,8 +249,7 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
             boolean isUpgraded = state instanceof Reading && onOwnConnection(TransactionConnection::takeWriteLock);
             writer = isUpgraded
                     ? ownConnection()
-                    : lease(leader.connections()
-                            .beginWriting(record().session(), record().state() == RecordState.WRITE_SET));
+                    : lease(leader.connections().beginWriting(record().session(), withHooks));
             return writer;
         } finally {
             if (writer == null) {

@@ -88,6 +88,10 @@ final class RequestStatements {
         finding = newFinding;
     }
 
+    Optional<FallbackCause> fallback() {
+        return fallback;
+    }
+
     void fallBack(FallbackCause cause) {
         fallback = Optional.of(cause);
     }

@@ -368,7 +368,14 @@ final class StatementLoop {
         SqlText text = statements.nextText();
         LockTable.IfTaken ifTaken =
                 text.lock() == LockingClause.Lock.NOWAIT ? LockTable.IfTaken.REFUSE : LockTable.IfTaken.WAIT;
-        return new Attempt.Request(statements.next(), text, ifTaken, logging, lockMark, purpose == Purpose.INTERACTIVE);
+        return new Attempt.Request(
+                statements.next(),
+                text,
+                ifTaken,
+                logging,
+                lockMark,
+                purpose == Purpose.INTERACTIVE,
+                statements.fallback());
     }
 
     private void accept(Outcome outcome) throws SQLException, TransactionLost, TransactionEndedException {

@@ -118,7 +118,7 @@ public final class StatementPlanner {
                         : Optional.empty());
     }
 
-    /** The connection must have no private schema. It loses its {@code changes()}. */
+    /** The connection must have no hooks loaded. It loses its {@code changes()}. */
     public OpenedTables openedBy(String sql) throws SQLException {
         OpenedTables known = cache.opened.get(sql);
         return known != null ? known : cache.opened.put(sql, OpenedTables.of(connection, cache.catalog, sql));

@@ -56,6 +56,7 @@ public final class Attempt {
      *
      * @param lockMark the count of the transaction's locks before the first attempt
      * @param isInteractive false if its transaction is one request, whose COMMIT follows at once
+     * @param fallback why an earlier attempt could not capture its rows
      */
     public record Request(
             Statement statement,
@@ -63,7 +64,8 @@ public final class Attempt {
             LockTable.IfTaken ifTaken,
             Logging logging,
             int lockMark,
-            boolean isInteractive) {}
+            boolean isInteractive,
+            Optional<FallbackCause> fallback) {}
 
     private static final StatementResult.Failed INDEX_UNFINISHED = new StatementResult.Failed(
             ErrorCode.LOCK_NOT_AVAILABLE.refine(SqlErrors.BUSY),
@@ -254,7 +256,12 @@ public final class Attempt {
         }
         Optional<Outcome> alone =
                 record.isOneStatement() && workspace.hasWriteLock() ? asStatement.tryAlone() : Optional.empty();
-        return alone.isPresent() ? alone.get() : new RowWrite(this, statement).run();
+        if (alone.isPresent()) {
+            return alone.get();
+        }
+        return request.fallback.isPresent()
+                ? asStatement.run(request.fallback.get())
+                : new RowWrite(this, statement).run();
     }
 
     /** The log gets SAVEPOINT and RELEASE, so that a replay has the savepoints. ROLLBACK TO shortens the record instead. */

@@ -126,7 +126,9 @@ record StatementWrite(Attempt attempt, Statement statement) {
         LockSet tables = new LockSet();
         boolean mayCopyRows = head().verb().equals("CREATE") && head().word().equals("TABLE");
         if (head().countsRows() || mayCopyRows) {
-            connection.privateSchema().unload();
+            if (connection.privateSchema().hasHooks()) {
+                connection.privateSchema().unload();
+            }
             OpenedTables opened = attempt.record.planner(connection).openedBy(statement.sql());
             connection.forgetCounts(); // EXPLAIN resets them
             for (String table : opened.all()) { // in one order, so that two such writes don't deadlock

@@ -15,6 +15,7 @@ import io.lightraft.sql.feed.RowCodec;
 import io.lightraft.sql.rows.PrivateSchema;
 import io.lightraft.sql.rows.StoredTable;
 import io.lightraft.sql.schema.CurrentSchema;
+import io.lightraft.sql.schema.SchemaReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -306,7 +307,8 @@ class SqliteFactsTests {
         });
         run("PRAGMA foreign_keys = ON");
         writer.begin();
-        assertThat(schema.load(schema.allTables())).isPresent();
+        assertThat(schema.load(SchemaReader.of(writer.connection()).tableNames()))
+                .isPresent();
     }
 
     private void defineHooks() throws SQLException {
