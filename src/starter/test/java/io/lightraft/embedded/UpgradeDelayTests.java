@@ -31,7 +31,8 @@ class UpgradeDelayTests {
     /** Asks twice, as a leader would within a second. */
     private boolean allowsOnDay(int day, Support support) {
         now = START.plus(Duration.ofDays(day));
-        return week.allows(support) || week.allows(support);
+        boolean atFirst = week.allows(support);
+        return week.allows(support) || atFirst;
     }
 
     private static Support byAll(long term, long previousTerm) {
