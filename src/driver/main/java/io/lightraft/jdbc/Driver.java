@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * <tr><td>connectTimeout</td><td>5000</td><td>timeout for connecting to a node: a duration such as
  *     {@code 5s}, or a number of milliseconds</td></tr>
  * <tr><td>socketTimeout</td><td>0</td><td>how long to wait for a statement's answer; 0 for no limit</td></tr>
- * <tr><td>compatibility</td><td>sqlite</td><td>{@code postgresql} for an application from PostgreSQL or H2: row
+ * <tr><td>compatibility</td><td>sqlite</td><td>{@code postgresql-15} for an application from PostgreSQL or H2: row
  *     locks, declared types and PostgreSQL's DDL</td></tr>
  * <tr><td>begin</td><td>auto</td><td>when transactions take the write lock: {@code immediate} when they begin,
  *     {@code deferred} at their first write; {@code auto} learns which transactions write; {@code concurrent}

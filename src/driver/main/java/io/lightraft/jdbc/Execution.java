@@ -250,7 +250,8 @@ final class Execution implements Runner {
     }
 
     private Rewritten withKeys(BoundStatement statement) throws SQLException {
-        Optional<String> returning = keys.addTo(statement.parsed(), table -> connection.keyOf(table, call));
+        Optional<String> returning =
+                keys.addTo(statement.parsed(), table -> connection.keyOf(table, call), connection.compatibilityMode());
         return new Rewritten(returning.orElse(statement.sql()), returning.isPresent());
     }
 

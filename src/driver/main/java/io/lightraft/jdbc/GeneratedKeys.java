@@ -6,6 +6,7 @@ import io.lightraft.jdbc.syntax.SqlScanner;
 import io.lightraft.jdbc.text.Insert;
 import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.text.SqlKind;
+import io.lightraft.jdbc.value.CompatibilityMode;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
@@ -80,12 +81,12 @@ final class GeneratedKeys {
     }
 
     /** Returns the SQL with a RETURNING clause for the keys, or empty if it needs none. */
-    Optional<String> addTo(ParsedSql sql, Tables tables) throws SQLException {
+    Optional<String> addTo(ParsedSql sql, Tables tables, CompatibilityMode mode) throws SQLException {
         Insert insert = wanted ? sql.insert() : null;
         if (insert == null || insert.returning()) {
             return Optional.empty();
         }
-        List<String> keys = keysToReturn(insert, tables.keyOf(insert.table()));
+        List<String> keys = keysToReturn(insert, tables.keyOf(insert.table()), mode);
         if (keys.isEmpty()) {
             return Optional.empty();
         }
@@ -106,11 +107,13 @@ final class GeneratedKeys {
     }
 
     /** Returns the items of the RETURNING clause. */
-    private List<String> keysToReturn(Insert insert, TableKey table) throws SQLException {
+    private List<String> keysToReturn(Insert insert, TableKey table, CompatibilityMode mode) throws SQLException {
         if (table.columns().isEmpty() || table.isVirtual()) {
             return List.of();
         } else if (hasChosenColumns()) {
             return columnsOf(table).stream().map(GeneratedKeys::quoted).toList();
+        } else if (mode.isPostgresql15()) {
+            return List.of("*");
         } else if (insert.fromQuery()) {
             return List.of(); // its keys could exceed the size that a write may return
         } else if (!table.isRowid()) {

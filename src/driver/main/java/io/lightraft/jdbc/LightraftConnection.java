@@ -79,6 +79,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
         this.forms = new ColumnForms(types, session.tableKeys, dateTimes);
         this.compatibility = url.isPostgresql()
                 ? Optional.of(new Compatibility(
+                        url.compatibility(),
                         session.tableKeys,
                         dateTimes,
                         url.isOn(Property.CASE_SENSITIVE_LIKE),
@@ -87,6 +88,9 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     }
 
     static LightraftConnection open(ConnectionUrl url) throws SQLException {
+        if (url.compatibility().isPostgresql15()) {
+            ZoneWarning.check(url.zone());
+        }
         LightraftConnection connection = new LightraftConnection(url);
         try {
             connection.session.check(connection.session.call(0));
@@ -383,6 +387,12 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     }
 
     @Override
+    public boolean listsSequencesAsTables() {
+        return !url.compatibility().isPostgresql15()
+                || compatibility.orElseThrow().variables.listsSequencesAsTables();
+    }
+
+    @Override
     public int defaultIsolation() {
         return url.isReadCommitted() ? TRANSACTION_READ_COMMITTED : TRANSACTION_SERIALIZABLE;
     }
@@ -488,6 +498,8 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
         } else if (type == SecondConnection.class) {
             SecondConnection second = () -> open(url);
             return type.cast(second);
+        } else if (type == CompatibilityMode.class) {
+            return type.cast(url.compatibility());
         } else if (type == TypeMode.class) {
             return type.cast(forms.mode);
         } else if (type == Compatibility.class && compatibility.isPresent()) {
@@ -501,6 +513,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
         return type == Changes.class
                 || type == SchemaNames.class
                 || type == SecondConnection.class
+                || type == CompatibilityMode.class
                 || type == TypeMode.class
                 || (type == Compatibility.class && compatibility.isPresent())
                 || super.isWrapperFor(type);

@@ -203,7 +203,8 @@ final class LightraftResultSet extends NavigableResultSet implements SelfWrapper
 
     @Override
     public boolean getBoolean(int column) throws SQLException {
-        return Values.truth(value(column));
+        Object value = value(column);
+        return Values.truth(value) || (origin.mode().isPostgresql15() && "true".equals(value)); // as ->> gives it
     }
 
     @Override
@@ -251,8 +252,7 @@ final class LightraftResultSet extends NavigableResultSet implements SelfWrapper
     }
 
     private DeclaredType inferredType(int column) throws SQLException {
-        DeclaredType type = declaredType(column);
-        return type.name().isEmpty() ? computedType(column) : type;
+        return origin.typeOf(column, rows.columns().size(), declaredType(column));
     }
 
     /** Returns a nameless type for a column that has a declared one. */
@@ -410,6 +410,8 @@ final class LightraftResultSet extends NavigableResultSet implements SelfWrapper
                     "Cannot convert the column value to " + (type == null ? "null" : type.getName())
                             + ". Read it as a String and convert it yourself.",
                     "22018");
+        } else if (type == Boolean.class && value(column) != null) {
+            return type.cast(getBoolean(column));
         } else if (type == BigDecimal.class) {
             return type.cast(getBigDecimal(column));
         } else if (type == Double.class && value(column) instanceof Double) {

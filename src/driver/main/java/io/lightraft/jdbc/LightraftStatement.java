@@ -7,7 +7,9 @@ import io.lightraft.jdbc.metadata.ColumnsMetaData;
 import io.lightraft.jdbc.metadata.ColumnsMetaData.Origin;
 import io.lightraft.jdbc.postgres.Refusal;
 import io.lightraft.jdbc.postgres.Untranslated;
+import io.lightraft.jdbc.text.Insert;
 import io.lightraft.jdbc.text.SqlKind;
+import io.lightraft.jdbc.text.SqlNames;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -18,6 +20,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A JDBC statement: runs SQL, and keeps the result of the last run. */
@@ -308,12 +311,27 @@ class LightraftStatement extends PlainStatement {
                 executed,
                 table -> connection.keyOf(table, connection.session().call(timeoutSeconds)),
                 /* namesRowid= */ connection.compatibility.isPresent());
+        LightraftResultSet result =
+                new LightraftResultSet(this, keys, originOfKeys(keys), connection.dateTimes(), 0, false, () -> {});
         executed = List.of();
-        LightraftResultSet result = new LightraftResultSet(this, keys, connection.dateTimes());
         if (connection.compatibility.isPresent()) {
             result.alsoLabel(GeneratedKeys.ROWID_LABEL);
         }
         return result;
+    }
+
+    /** Lets keys have the classes that a query gives to their columns. */
+    private Origin originOfKeys(Rows keys) {
+        Insert insert = executed.isEmpty() || !connection.compatibilityMode().isPostgresql15()
+                ? null
+                : executed.get(0).sql().insert();
+        if (insert == null) {
+            return Origin.UNKNOWN;
+        }
+        String query = keys.columns().stream()
+                .map(column -> SqlNames.quote(column.name()))
+                .collect(Collectors.joining(", ", "SELECT ", " FROM " + SqlNames.quote(insert.table())));
+        return connection.origins.of(query, query, List.of());
     }
 
     @Override

@@ -53,11 +53,16 @@ class SentSqlTests {
     }
 
     @ParameterizedTest
-    @CsvSource({"sqlite, types=sqlite", "declared, types=declared", "postgresql, " + POSTGRESQL})
+    @CsvSource({
+        "sqlite, types=sqlite",
+        "declared, types=declared",
+        "postgresql, " + POSTGRESQL,
+        "postgresql-15, " + POSTGRESQL + "-15"
+    })
     void generatedStatements(String name, String mode) throws Exception {
         List<String> released = Files.readAllLines(RESOURCES.resolve("released.sql"));
         withDatabase(mode, this::runTypedStatements);
-        withDatabase(mode, connection -> runNestedStatements(connection, mode.equals(POSTGRESQL), released));
+        withDatabase(mode, connection -> runNestedStatements(connection, mode.startsWith(POSTGRESQL), released));
         compareWith(name);
     }
 

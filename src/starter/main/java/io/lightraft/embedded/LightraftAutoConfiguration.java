@@ -60,11 +60,12 @@ public class LightraftAutoConfiguration {
     static BeanFactoryPostProcessor lightraftSqliteDefaults(ConfigurableEnvironment environment) {
         return beans -> {
             if (new OtherDatabase(environment, beans).mainDataSourceUsesNode()) {
+                CompatibilityMode mode =
+                        CompatibilityMode.of(environment.getProperty("lightraft.jdbc.compatibility", ""));
                 environment
                         .getPropertySources()
-                        .addLast(new MapPropertySource("lightraft", SqliteDefaults.of(environment)));
-                if (CompatibilityMode.of(environment.getProperty("lightraft.jdbc.compatibility", ""))
-                        .isPostgresql()) {
+                        .addLast(new MapPropertySource("lightraft", SqliteDefaults.of(environment, mode)));
+                if (mode.isPostgresql()) {
                     Leftovers.resolveVendor(environment);
                 }
             }

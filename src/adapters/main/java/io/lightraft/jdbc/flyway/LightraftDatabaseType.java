@@ -66,14 +66,13 @@ public final class LightraftDatabaseType extends SQLiteDatabaseType {
     @Override
     public boolean handlesDatabaseProductNameAndVersion(String name, String version, Connection connection) {
         try {
-            return super.handlesDatabaseProductNameAndVersion(name, version, connection)
-                    && connection.getMetaData().getDriverName().startsWith("Lightraft");
+            return connection.getMetaData().getDriverName().startsWith("Lightraft");
         } catch (SQLException e) {
             throw new FlywayException("Could not read the name of the JDBC driver", e);
         }
     }
 
-    /** Flyway's own type for SQLite would take the connection too. */
+    /** Flyway's own type for SQLite or PostgreSQL would take the connection too. */
     @Override
     public int getPriority() {
         return super.getPriority() + 1;

@@ -1,7 +1,7 @@
 package io.lightraft.jdbc.hibernate;
 
 import io.lightraft.jdbc.metadata.SchemaNames;
-import io.lightraft.jdbc.postgres.Compatibility;
+import io.lightraft.jdbc.value.CompatibilityMode;
 import io.lightraft.jdbc.value.TimeZoneSource;
 import io.lightraft.jdbc.value.TypeMode;
 import java.lang.System.Logger.Level;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param millis whether it writes them as numbers instead
  * @param unicodeCase whether all nodes have {@code unicode_lower} and {@code unicode_upper}
  * @param schemaNames those that other persistence units use for the cluster
- * @param isPostgresql whether the URL has {@code compatibility=postgresql}
+ *
  */
 record ConnectionTraits(
         ZoneId zone,
@@ -34,13 +34,22 @@ record ConnectionTraits(
         SchemaNames schemaNames,
         TypeMode types,
         LockScope locks,
-        boolean isPostgresql) {
+        CompatibilityMode mode) {
+    boolean isPostgresql() {
+        return mode.isPostgresql();
+    }
 
     /** @param metadata null if Hibernate may not connect while it starts */
     static ConnectionTraits of(@Nullable DatabaseMetaData metadata) {
         if (metadata == null) {
             return new ConnectionTraits(
-                    ZoneOffset.UTC, false, true, new SchemaNames(), TypeMode.SQLITE, LockScope.DATABASE, false);
+                    ZoneOffset.UTC,
+                    false,
+                    true,
+                    new SchemaNames(),
+                    TypeMode.SQLITE,
+                    LockScope.DATABASE,
+                    CompatibilityMode.SQLITE);
         }
         try {
             Connection connection = metadata.getConnection();
@@ -56,7 +65,7 @@ record ConnectionTraits(
                     metadata.getDefaultTransactionIsolation() == Connection.TRANSACTION_READ_COMMITTED
                             ? LockScope.ROWS
                             : LockScope.DATABASE,
-                    connection.isWrapperFor(Compatibility.class));
+                    unwrap(connection, CompatibilityMode.class, CompatibilityMode.SQLITE));
         } catch (SQLException e) {
             throw new JDBCException("Could not read the settings of the Lightraft connection", e);
         }

@@ -3,6 +3,7 @@ package io.lightraft.jdbc.hibernate;
 import io.lightraft.jdbc.text.ColumnDefaults;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.hibernate.ScrollMode;
@@ -406,7 +407,15 @@ public class LightraftDialect extends LockingDialect {
 
     @Override
     public NullOrdering getNullOrdering() {
-        return NullOrdering.SMALLEST;
+        return traits.mode().isPostgresql15() ? NullOrdering.GREATEST : NullOrdering.SMALLEST;
+    }
+
+    /** Hibernate takes a sequence for a table, and must find it when it validates or updates a schema. */
+    @Override
+    public void augmentPhysicalTableTypes(List<String> types) {
+        if (traits.mode().isPostgresql15()) {
+            types.add("SEQUENCE");
+        }
     }
 
     @Override

@@ -72,6 +72,24 @@ public class LightraftDatabase extends SQLiteDatabase {
             sequenceCurrentValueFunction = "currval('%s')";
         }
         super.setConnection(connection);
+        listSequencesAsTables(true);
+    }
+
+    /** The snapshots that are inherited from SQLite know only tables. */
+    private void listSequencesAsTables(boolean lists) {
+        try {
+            if (isPostgresql && !jdbc().isClosed()) {
+                jdbc().unwrap(Compatibility.class).variables.listSequencesAsTables(lists);
+            }
+        } catch (SQLException e) {
+            throw new UnexpectedLiquibaseException("Could not change the settings of the Lightraft connection", e);
+        }
+    }
+
+    @Override
+    public void close() throws DatabaseException {
+        listSequencesAsTables(false);
+        super.close();
     }
 
     /** Whether the driver takes PostgreSQL's DDL. */
@@ -95,7 +113,6 @@ public class LightraftDatabase extends SQLiteDatabase {
     public boolean isCorrectDatabaseImplementation(DatabaseConnection connection) throws DatabaseException {
         try {
             return connection instanceof JdbcConnection jdbc
-                    && super.isCorrectDatabaseImplementation(connection)
                     && jdbc.getMetaData().getDriverName().startsWith("Lightraft");
         } catch (SQLException e) {
             throw new DatabaseException(e);

@@ -1,12 +1,15 @@
 package io.lightraft.jdbc.spring;
 
 import java.util.Optional;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import org.springframework.data.jdbc.repository.config.DialectResolver;
 import org.springframework.data.relational.core.dialect.Dialect;
 import org.springframework.jdbc.core.JdbcOperations;
 
 /** Gives Spring Data JDBC 3 a dialect. */
 @SuppressWarnings("removal")
+@Order(Ordered.HIGHEST_PRECEDENCE) // before the one that goes by the name PostgreSQL
 public final class Data3DialectProvider implements DialectResolver.JdbcDialectProvider {
 
     @Override

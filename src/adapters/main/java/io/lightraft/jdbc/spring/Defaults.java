@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.springframework.boot.SpringApplication;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.MapPropertySource;
@@ -26,18 +27,19 @@ final class Defaults {
 
     private Defaults() {}
 
-    static void addTo(ConfigurableEnvironment environment) {
+    static void addTo(ConfigurableEnvironment environment, SpringApplication application) {
         Map<String, Object> drivers = new HashMap<>();
         for (String prefix : dataSources(environment)) {
             if (url(environment, prefix + URL).startsWith("jdbc:lightraft:")) {
                 drivers.put(prefix + ".driver-class-name", "io.lightraft.jdbc.Driver");
-                Leftovers.replaceDriver(environment, prefix);
+                Leftovers.replaceDriver(environment, prefix, application);
             }
         }
         MutablePropertySources sources = environment.getPropertySources();
         sources.addLast(new MapPropertySource("lightraft-jdbc", drivers));
         if (drivers.containsKey(MAIN + ".driver-class-name")) {
-            sources.addLast(new MapPropertySource("lightraft-sqlite", SqliteDefaults.of(environment)));
+            sources.addLast(new MapPropertySource(
+                    "lightraft-sqlite", SqliteDefaults.of(environment, compatibility(environment, MAIN))));
         }
         String ofFlyway = url(environment, "spring.flyway" + URL).isEmpty() ? MAIN : "spring.flyway";
         if (drivers.containsKey(ofFlyway + ".driver-class-name")

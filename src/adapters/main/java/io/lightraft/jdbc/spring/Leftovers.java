@@ -4,6 +4,7 @@ import io.lightraft.jdbc.Driver;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.springframework.boot.SpringApplication;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -18,16 +19,17 @@ public final class Leftovers {
     private Leftovers() {}
 
     /** Replaces the driver class of a data source that has Lightraft's URL. The pool would fail without naming the line. */
-    static void replaceDriver(ConfigurableEnvironment environment, String prefix) {
+    static void replaceDriver(ConfigurableEnvironment environment, String prefix, SpringApplication application) {
         for (String name : List.of(prefix + ".driver-class-name", prefix + ".hikari.driver-class-name")) {
             String driver = environment.resolvePlaceholders("${" + name + ":}").strip();
             if (OTHER_DRIVER.matcher(driver).matches()) {
                 override(environment, name, Driver.class.getName());
-                System.getLogger("io.lightraft.jdbc")
+                // Spring Boot drops what is logged this early.
+                application.addInitializers(context -> System.getLogger("io.lightraft.jdbc")
                         .log(
                                 System.Logger.Level.WARNING,
                                 "Using Lightraft's driver in place of " + driver
-                                        + ", which can't open the URL. Remove the property " + name + ".");
+                                        + ", which can't open the URL. Remove the property " + name + "."));
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.lightraft.jdbc.spring;
 
+import io.lightraft.jdbc.value.CompatibilityMode;
 import java.util.HashMap;
 import java.util.Map;
 import org.springframework.core.env.PropertyResolver;
@@ -14,7 +15,10 @@ public final class SqliteDefaults {
             // integer column, and no row would get an id.
             "spring.jpa.properties.hibernate.column_ordering_strategy", "legacy",
             // Otherwise Hibernate turns each LocalDateTime into an instant, which the driver writes in another zone.
-            "spring.jpa.properties.hibernate.type.java_time_use_direct_jdbc", "true",
+            "spring.jpa.properties.hibernate.type.java_time_use_direct_jdbc", "true");
+
+    /** With {@code compatibility=postgresql-15}, libraries run their scripts for PostgreSQL instead. */
+    private static final Map<String, Object> SCRIPTS = Map.of(
             // Spring Integration has no script for SQLite, and doesn't start without one, even if its tables are not
             // used.
             "spring.integration.jdbc.schema", "classpath:META-INF/lightraft/spring-integration.sql",
@@ -25,7 +29,15 @@ public final class SqliteDefaults {
 
     /** Returns the default values for an application, by property name. Its own settings take precedence. */
     public static Map<String, Object> of(PropertyResolver application) {
+        return of(application, CompatibilityMode.SQLITE);
+    }
+
+    /** Like {@link #of(PropertyResolver)}, for a URL with this {@code compatibility}. */
+    public static Map<String, Object> of(PropertyResolver application, CompatibilityMode mode) {
         Map<String, Object> defaults = new HashMap<>(PROPERTIES);
+        if (!mode.isPostgresql15()) {
+            defaults.putAll(SCRIPTS);
+        }
         // Quartz's in-memory store refuses to start with a property that it doesn't know.
         if ("jdbc".equalsIgnoreCase(application.getProperty("spring.quartz.job-store-type"))) {
             // Otherwise Quartz reads the next triggers first, and logs an error if others change them meanwhile.

@@ -1,5 +1,6 @@
 package io.lightraft.jdbc.spring;
 
+import io.lightraft.jdbc.value.CompatibilityMode;
 import io.lightraft.jdbc.value.TimeZoneSource;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -15,10 +16,9 @@ import org.springframework.data.relational.core.dialect.LockClause;
 import org.springframework.data.relational.core.sql.LockOptions;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcOperations;
-import org.springframework.util.ClassUtils;
 
 /** The SQLite dialect for Spring Data JDBC. */
-public class SqliteDialect extends AbstractDialect implements JdbcDialect {
+public final class SqliteDialect extends AbstractDialect implements JdbcDialect {
 
     /** SQLite's LIMIT clause. OFFSET needs a LIMIT before it, and -1 means no limit. */
     private static final LimitClause LIMIT = new LimitClause() {
@@ -57,21 +57,25 @@ public class SqliteDialect extends AbstractDialect implements JdbcDialect {
     };
 
     private final ZoneId zone;
+    private final CompatibilityMode mode;
 
-    SqliteDialect(Connection connection) throws SQLException {
+    private SqliteDialect(Connection connection) throws SQLException {
         zone = connection.unwrap(TimeZoneSource.class).zone();
+        mode = connection.unwrap(CompatibilityMode.class);
     }
 
     /** Returns this dialect if the connection is from this driver, and empty for other databases and drivers. */
     static Optional<Dialect> of(JdbcOperations operations) {
-        return operations.execute((ConnectionCallback<Optional<Dialect>>) connection ->
-                connection.isWrapperFor(TimeZoneSource.class) ? Optional.of(of(connection)) : Optional.empty());
+        return operations.execute(
+                (ConnectionCallback<Optional<Dialect>>) connection -> connection.isWrapperFor(TimeZoneSource.class)
+                        ? Optional.of(new SqliteDialect(connection))
+                        : Optional.empty());
     }
 
-    private static SqliteDialect of(Connection connection) throws SQLException {
-        return ClassUtils.isPresent(UpsertingDialect.NEEDED_CLASS, Dialect.class.getClassLoader())
-                ? new UpsertingDialect(connection)
-                : new SqliteDialect(connection);
+    /** Spring Data 4.1 chooses the SQL of an upsert by this name. SQLite has PostgreSQL's ON CONFLICT. */
+    @Override
+    public String getName() {
+        return "Postgres";
     }
 
     @Override
@@ -91,6 +95,6 @@ public class SqliteDialect extends AbstractDialect implements JdbcDialect {
 
     @Override
     public JdbcArrayColumns getArraySupport() {
-        return JdbcArrayColumns.Unsupported.INSTANCE;
+        return mode.isPostgresql15() ? JdbcArrayColumns.DefaultSupport.INSTANCE : JdbcArrayColumns.Unsupported.INSTANCE;
     }
 }

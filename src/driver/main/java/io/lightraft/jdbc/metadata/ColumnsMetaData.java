@@ -40,6 +40,22 @@ public final class ColumnsMetaData implements ResultSetMetaData, SelfWrapper {
             return DeclaredType.of(null);
         }
 
+        /** Returns the type by which a column is read. SQLite declares none for what it computes, and lacks some of PostgreSQL's. */
+        default DeclaredType typeOf(int column, int columns, DeclaredType declared) throws SQLException {
+            if (declared.name().isEmpty()) {
+                return computedType(column, columns);
+            } else if (!mode().isPostgresql15()) {
+                return declared;
+            } else if (declared.isUuid()) {
+                return DeclaredType.UUID_OBJECT;
+            }
+            DeclaredType computed =
+                    declared.name().equals("INTEGER") || declared.name().equals("JSON ARRAY TEXT")
+                            ? computedType(column, columns)
+                            : declared;
+            return computed.isArray() || computed.jdbcType(null) == Types.BIGINT ? computed : declared;
+        }
+
         /** Whether the column is its table's rowid, or the alias of that. */
         default boolean isRowid(int column, String label) throws SQLException {
             return false;
@@ -72,7 +88,7 @@ public final class ColumnsMetaData implements ResultSetMetaData, SelfWrapper {
 
     private DeclaredType declared(int column) throws SQLException {
         DeclaredType type = DeclaredType.of(column(column).declaredType());
-        DeclaredType computed = type.name().isEmpty() ? origin.computedType(column, columns.size()) : type;
+        DeclaredType computed = origin.typeOf(column, columns.size(), type);
         // A sum of unknown values may be a real number after all.
         return computed.jdbcType(null) == Types.BIGINT && sample.value(column) instanceof Double ? type : computed;
     }
@@ -158,6 +174,7 @@ public final class ColumnsMetaData implements ResultSetMetaData, SelfWrapper {
             case Types.TINYINT, Types.SMALLINT, Types.INTEGER -> "java.lang.Integer";
             case Types.BIGINT -> "java.lang.Long";
             case Types.REAL, Types.FLOAT, Types.DOUBLE -> "java.lang.Double";
+            case Types.OTHER -> "java.util.UUID";
             case Types.DATE -> "java.sql.Date";
             case Types.TIME -> "java.sql.Time";
             case Types.TIMESTAMP -> "java.sql.Timestamp";
@@ -200,7 +217,8 @@ public final class ColumnsMetaData implements ResultSetMetaData, SelfWrapper {
 
     @Override
     public boolean isAutoIncrement(int column) throws SQLException {
-        return declared(column).name().equals("INTEGER") && origin.isRowid(column, getColumnLabel(column));
+        return DeclaredType.of(column(column).declaredType()).name().equals("INTEGER")
+                && origin.isRowid(column, getColumnLabel(column));
     }
 
     @Override

@@ -74,12 +74,6 @@ abstract class FixedAnswers extends SupportedSql {
         return "catalog";
     }
 
-    /** Returns "SQLite". Hibernate, Liquibase, Flyway and Spring choose their SQL dialect by this name. */
-    @Override
-    public String getDatabaseProductName() {
-        return "SQLite";
-    }
-
     @Override
     public String getExtraNameCharacters() {
         return "";
@@ -278,16 +272,6 @@ abstract class FixedAnswers extends SupportedSql {
     @Override
     public boolean nullsAreSortedAtStart() {
         return false;
-    }
-
-    @Override
-    public boolean nullsAreSortedHigh() {
-        return false;
-    }
-
-    @Override
-    public boolean nullsAreSortedLow() {
-        return true;
     }
 
     @Override

@@ -33,4 +33,7 @@ public interface Schema {
     int defaultIsolation();
 
     CompatibilityMode compatibilityMode();
+
+    /** Whether {@code getTables} shows a sequence as the table that it is stored in. */
+    boolean listsSequencesAsTables();
 }

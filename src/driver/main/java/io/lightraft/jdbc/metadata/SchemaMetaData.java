@@ -1,6 +1,7 @@
 package io.lightraft.jdbc.metadata;
 
 import io.lightraft.jdbc.base.SelfWrapper;
+import io.lightraft.jdbc.value.CompatibilityMode;
 import io.lightraft.jdbc.value.DeclaredType;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -116,8 +117,27 @@ public final class SchemaMetaData extends EmptyAnswers implements SelfWrapper {
         return user;
     }
 
+    /** Libraries choose their SQL by this name. The adapters in this jar go by the driver's. */
+    @Override
+    public String getDatabaseProductName() {
+        return schema.compatibilityMode().isPostgresql15() ? "PostgreSQL" : "SQLite";
+    }
+
+    @Override
+    public boolean nullsAreSortedHigh() {
+        return schema.compatibilityMode().isPostgresql15();
+    }
+
+    @Override
+    public boolean nullsAreSortedLow() {
+        return !nullsAreSortedHigh();
+    }
+
     @Override
     public String getDatabaseProductVersion() throws SQLException {
+        if (schema.compatibilityMode().isPostgresql15()) {
+            return CompatibilityMode.POSTGRESQL_VERSION;
+        }
         String known = version;
         if (known == null) {
             known = String.valueOf(schema.query("SELECT sqlite_version()").get(0)[0]);
@@ -169,8 +189,10 @@ public final class SchemaMetaData extends EmptyAnswers implements SelfWrapper {
     @Override
     public ResultSet getTableTypes() {
         List<@Nullable Object[]> types = new ArrayList<>();
-        for (String type : List.of("GLOBAL TEMPORARY", "SYSTEM TABLE", "TABLE", "VIEW")) {
-            types.add(new Object[] {type});
+        for (String type : List.of("GLOBAL TEMPORARY", "SEQUENCE", "SYSTEM TABLE", "TABLE", "VIEW")) {
+            if (!type.equals("SEQUENCE") || !schema.listsSequencesAsTables()) {
+                types.add(new Object[] {type});
+            }
         }
         return schema.result("TABLE_TYPE", types);
     }
@@ -191,11 +213,16 @@ public final class SchemaMetaData extends EmptyAnswers implements SelfWrapper {
         // Spring's SimpleJdbcInsert looks for the schema that it has asked for.
         String schemaName =
                 schema.compatibilityMode().isPostgresql() && "public".equalsIgnoreCase(schemaPattern) ? "public" : null;
-        for (@Nullable Object[] table : schema.query("""
-                SELECT name, CASE WHEN name LIKE 'sqlite\\_%' ESCAPE '\\' THEN 'SYSTEM TABLE' ELSE upper(type) END AS kind
-                FROM (SELECT name, type FROM sqlite_schema UNION ALL SELECT 'sqlite_schema', 'table')
-                WHERE type IN ('table', 'view') AND name LIKE ? ESCAPE '\\' ORDER BY kind, name
-                """, pattern(tablePattern))) {
+        for (@Nullable
+        Object[] table : schema.query("""
+                SELECT name, CASE WHEN name LIKE 'sqlite\\_%' ESCAPE '\\' THEN 'SYSTEM TABLE'
+                  WHEN ?1 OR type = 'view' OR rootpage = 0 THEN upper(type)
+                  WHEN (SELECT group_concat(c.name) || ',increment_by' FROM pragma_table_info(t.name) c)
+                    GLOB 'next_val,increment_by*' THEN 'SEQUENCE'
+                  ELSE 'TABLE' END AS kind
+                FROM (SELECT name, type, rootpage FROM sqlite_schema UNION ALL SELECT 'sqlite_schema', 'table', 1) t
+                WHERE type IN ('table', 'view') AND name LIKE ?2 ESCAPE '\\' ORDER BY kind, name
+                """, schema.listsSequencesAsTables() ? 1L : 0L, pattern(tablePattern))) {
             Object name = table[0];
             String type = String.valueOf(table[1]);
             if (types == null || wanted.contains(type)) {

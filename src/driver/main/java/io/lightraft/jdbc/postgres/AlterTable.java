@@ -346,7 +346,7 @@ final class AlterTable {
             action.accept("SET");
             tables.sequences.alter(sequenceOf(column), action);
         } else if (action.accept("RENAME TO")) { // H2's
-            renameColumn(columnName, action.word());
+            renameColumn(columnName, newColumnName(action));
         } else if (action.sees(WITHOUT_EFFECT) || action.sees("SET GENERATED")) {
             action.rest();
         } else if (action.accept("SET DATA TYPE", "TYPE") || !action.sees("SET", "DROP")) { // H2 needs no TYPE
@@ -436,7 +436,9 @@ final class AlterTable {
         DataType oldType = DataType.of(column.type());
         edit.conversions.put(column.name(), tables.casts.convert(tables.expression(using, before), type));
         boolean staysRowid = edit.table.isRowid(column) && type.is(Kind.INTEGER); // which has 64 bits
-        if (!staysRowid) {
+        if (staysRowid && Types.isLong(type)) {
+            column.constraints().removeIf(Constraint::isTypeLimit);
+        } else if (!staysRowid) {
             edit.stopGenerating(column);
             Value old = new Value(column.defaultValue(), oldType);
             boolean isComputedTime =
@@ -470,7 +472,7 @@ final class AlterTable {
             if (isConstraint) {
                 renameConstraint(old, action.word());
             } else {
-                renameColumn(old, action.word());
+                renameColumn(old, newColumnName(action));
             }
         }
         action.expectEnd();
@@ -482,6 +484,11 @@ final class AlterTable {
         UpdateTimes.dropTrigger(schema, name);
         schema.run("ALTER TABLE " + quote(name) + " RENAME " + what);
         UpdateTimes.createTrigger(tables, tableAfterwards);
+    }
+
+    private String newColumnName(Cursor action) throws SQLException {
+        String written = action.ahead().rest();
+        return tables.columnName(action.word(), written);
     }
 
     private void renameColumn(String old, String newName) throws SQLException {

@@ -6,6 +6,7 @@ import io.lightraft.jdbc.syntax.SyntaxTree;
 import io.lightraft.jdbc.text.Insert;
 import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.text.TableColumn;
+import io.lightraft.jdbc.value.CompatibilityMode;
 import io.lightraft.jdbc.value.DateTimes;
 import io.lightraft.jdbc.value.DeclaredType;
 import java.sql.SQLException;
@@ -52,9 +53,6 @@ public final class Compatibility {
         SETTING,
         IGNORED
     }
-
-    /** The release of PostgreSQL that the driver is compared with. */
-    public static final String VERSION = "15.0";
 
     private static final Set<String> INTERPRETED = Set.of("CREATE", "ALTER", "DROP", "TRUNCATE", "DO", "CALL", "COPY");
     private static final Set<String> MAYBE_IGNORED = Set.of("COMMENT", "GRANT", "REVOKE", "SET", "RESET");
@@ -104,6 +102,7 @@ public final class Compatibility {
         }
     }
 
+    private final CompatibilityMode mode;
     private final TableKeys cache;
     private final DateTimes dateTimes;
     private final boolean likeRespectsCase;
@@ -111,8 +110,14 @@ public final class Compatibility {
 
     public final SessionVariables variables;
 
-    public Compatibility(TableKeys cache, DateTimes dateTimes, boolean likeRespectsCase, SessionVariables variables) {
+    public Compatibility(
+            CompatibilityMode mode,
+            TableKeys cache,
+            DateTimes dateTimes,
+            boolean likeRespectsCase,
+            SessionVariables variables) {
         this.variables = variables;
+        this.mode = mode;
         this.cache = cache;
         this.dateTimes = dateTimes;
         this.likeRespectsCase = likeRespectsCase;
@@ -120,7 +125,8 @@ public final class Compatibility {
 
     private Rewriting rewriting(String sql, Map<Integer, DataType> parameterTypes) {
         ZoneOffset offset = dateTimes.zone().getRules().getOffset(Instant.now());
-        return new Rewriting(sql, new DataStatement.Settings(dateTimes, offset, likeRespectsCase, parameterTypes));
+        return new Rewriting(
+                sql, new DataStatement.Settings(mode, dateTimes, offset, likeRespectsCase, parameterTypes));
     }
 
     /** Whether a statement may need more than {@link #rewrite}. Unlike {@link #handling}, this doesn't parse it. */
@@ -139,7 +145,9 @@ public final class Compatibility {
         } else if (sql.isDataStatement()) {
             return callsSequences(sql) ? Handling.USES_SEQUENCES : Handling.SENT;
         } else if (Statements.isWithoutEffect(sql.text())) {
-            return Handling.IGNORED;
+            return mode.isPostgresql15() && new Cursor(sql.text()).sees("CREATE SCHEMA")
+                    ? Handling.INTERPRETED
+                    : Handling.IGNORED;
         }
         return INTERPRETED.contains(sql.firstWord()) ? Handling.INTERPRETED : Handling.SENT;
     }
@@ -273,17 +281,14 @@ public final class Compatibility {
 
             @Override
             public List<DeclaredType> types(String query) throws SQLException {
-                return new ResultTypes(query, Map.of()).forCopy(cache.catalog(session));
+                return new ResultTypes(query, Map.of(), mode).forCopy(cache.catalog(session));
             }
         };
+        Schema schema = new Schema(session);
+        SearchPath path =
+                mode.isPostgresql15() ? variables.searchPath().withoutMissing(schema) : variables.searchPath();
         try {
-            new Statements(
-                            new Tables(
-                                    new Schema(session),
-                                    new Casts(dateTimes),
-                                    dateTimes.zone(),
-                                    variables.searchPath()),
-                            queries)
+            new Statements(new Tables(schema, new Casts(dateTimes), dateTimes.zone(), path, mode), queries)
                     .run(sql.text());
         } catch (Refusal refusal) {
             throw refusal.within(sql.text());
@@ -303,6 +308,6 @@ public final class Compatibility {
             int number = i + 1;
             DataType.ofValue(values.get(i)).ifPresent(type -> parameterTypes.put(number, type));
         }
-        return cache.derive(new ResultTypes(query, parameterTypes), lookups);
+        return cache.derive(new ResultTypes(query, parameterTypes, mode), lookups);
     }
 }

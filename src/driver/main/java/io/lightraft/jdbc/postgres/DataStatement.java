@@ -29,6 +29,7 @@ import io.lightraft.jdbc.text.IndexedExpressions;
 import io.lightraft.jdbc.text.QueryColumns;
 import io.lightraft.jdbc.text.TableColumn;
 import io.lightraft.jdbc.text.Writes;
+import io.lightraft.jdbc.value.CompatibilityMode;
 import io.lightraft.jdbc.value.DateTimes;
 import java.sql.SQLException;
 import java.time.ZoneOffset;
@@ -50,7 +51,11 @@ final class DataStatement implements Expressions.Context {
      * @param parameterTypes those of the {@link #typedParameters} that have been given fractions or dates, by their numbers
      */
     record Settings(
-            DateTimes dateTimes, ZoneOffset offset, boolean likeRespectsCase, Map<Integer, DataType> parameterTypes) {}
+            CompatibilityMode mode,
+            DateTimes dateTimes,
+            ZoneOffset offset,
+            boolean likeRespectsCase,
+            Map<Integer, DataType> parameterTypes) {}
 
     private final Binding binding;
     private final SyntaxTree tree;
@@ -65,6 +70,11 @@ final class DataStatement implements Expressions.Context {
     private final IndexedExpressions indexed;
     private final Expressions expressions;
     private final Rewriter out;
+    private final Clauses clauses;
+    private final Ordering ordering;
+    private final Labels labels;
+    private final RowErrors errors;
+    private final EnumOrder enums;
 
     /** The parameters on whose types the SQL depends: in sums, beside dates, and in values that become integers. */
     final Set<Integer> typedParameters = new HashSet<>();
@@ -95,6 +105,11 @@ final class DataStatement implements Expressions.Context {
         indexed = new IndexedExpressions(catalog);
         expressions = new Expressions(tree, names, types, this, casts);
         out = expressions.out;
+        clauses = new Clauses(binding, out);
+        ordering = new Ordering(binding, out, settings.mode);
+        labels = new Labels(binding, out);
+        errors = new RowErrors(expressions);
+        enums = new EnumOrder(binding, out);
         for (Syntax node : tree.nodes()) {
             if (node instanceof NamedQuery || node instanceof Derived) {
                 node.all(Parameter.class).forEach(parameter -> namedParameters.add(parameter.number()));
@@ -124,15 +139,11 @@ final class DataStatement implements Expressions.Context {
             }
         }
         Set<Span> datesAmongTimestamps = datesAmongTimestamps();
-        Clauses clauses = new Clauses(binding, out);
-        Ordering ordering = new Ordering(binding, out);
+        if (settings.mode.isPostgresql15()) {
+            labels.foldAliases();
+        }
         for (Syntax node : tree.nodes()) {
-            expressions.rewrite(node);
-            ordering.translate(node);
-            clauses.respell(node);
-            if (node instanceof Select select) {
-                expressions.series.addSource(select);
-            }
+            translate(node);
             if (node instanceof Cast cast && DataType.of(cast.type()).is(Kind.INTEGER)) {
                 noteParametersOf(cast);
             } else if (node instanceof Cast cast
@@ -167,6 +178,36 @@ final class DataStatement implements Expressions.Context {
             out.wrap(update.assignments().get(update.assignments().size() - 1), "", " FROM (SELECT 1)");
         }
         return out.sql();
+    }
+
+    /** A node's operands have no SQL of their own once it is replaced, so what changes them comes first. */
+    private void translate(Syntax node) throws SQLException {
+        boolean isPostgresql15 = settings.mode.isPostgresql15();
+        Conversion toLabel = Conversion.NONE;
+        if (isPostgresql15) {
+            expressions.jsonTexts.convertWithin(node);
+            errors.guard(node);
+            toLabel = enums.compare(node);
+        }
+        if (node instanceof Call) {
+            ordering.translateWithin(node);
+        }
+        expressions.rewrite(node);
+        if (node instanceof Expression value) {
+            out.convert(value, toLabel);
+        } else {
+            ordering.translateWithin(node);
+            ordering.translate(node);
+        }
+        if (isPostgresql15) {
+            labels.foldColumns(node);
+        }
+        clauses.respell(node);
+        if (node instanceof Select select) {
+            expressions.series.addSource(select);
+        } else if (node instanceof Query query) {
+            ordering.finish(query);
+        }
     }
 
     /** The values would go into other columns than in PostgreSQL. */
@@ -286,11 +327,24 @@ final class DataStatement implements Expressions.Context {
             noteParametersOf(value);
         }
         requireKnownDate(value, type);
-        if (type.is(Kind.INTEGER) && mayHaveFraction(value)) {
+        DataType element = type.is(Kind.ARRAY) ? elementsOf(column) : DataType.UNKNOWN;
+        if (!element.is(Kind.UNKNOWN)
+                && value instanceof Literal array
+                && array.value().startsWith("{")) {
+            out.replace(value, ArrayFunctions.literal(array.value(), element, casts));
+        } else if (type.is(Kind.INTEGER) && mayHaveFraction(value)) {
             out.replace(value, casts.assign(new Value(out.fragment(value), DataType.NUMERIC), type));
         } else if (!(value instanceof Parameter) || !settings.parameterTypes.isEmpty()) {
             out.replace(value, casts.assign(expressions.value(value), type));
         }
+    }
+
+    private DataType elementsOf(TableColumn array) throws SQLException {
+        return DataType.ofElementsIn(binding.bases()
+                .table(array.table())
+                .flatMap(table -> table.findColumn(array.name()))
+                .map(BaseColumns::limitOf)
+                .orElse(""));
     }
 
     /** Whether arithmetic of an unknown type has an operand that may be no integer, as in {@code (doc ->> 'n') * 1.5}. */

@@ -70,6 +70,9 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
     /** The type of a column that has it. Its CHECK accepts all values, and only tells it from one without a zone. */
     static final String WITH_ZONE = "TIMESTAMPTZ";
 
+    /** The limit that tells a {@code serial} key from a {@code bigserial} one. Both are an INTEGER, as the rowid must be. */
+    static final DataType SERIAL = plain(Kind.INTEGER, "INTEGER").limited("SERIAL", value -> value + " IS " + value);
+
     static final DataType JSON =
             plain(Kind.JSON, "TEXT").limited("JSON", value -> value + " IS NULL OR json_valid(" + value + ")");
     static final DataType BOOLEAN = plain(Kind.BOOLEAN, "BOOLEAN").limited("BOOLEAN", value -> value + " IN (0, 1)");
@@ -77,6 +80,7 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
     static final DataType ARRAY = plain(Kind.ARRAY, "JSON ARRAY TEXT")
             .limited("JSON ARRAY", value -> "json_valid(" + value + ") AND " + value + " GLOB '[[]*'");
 
+    private static final String ARRAY_OF = "JSON ARRAY OF ";
     private static final Pattern ARRAY_SUFFIX = Pattern.compile("(?is).+(]|\\sARRAY)");
 
     /** H2 and Oracle may give the unit of a length. */
@@ -126,6 +130,20 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
                         : TIMESTAMP;
             default -> UNKNOWN;
         };
+    }
+
+    /** Returns an array whose limit names the type of its elements, as in "JSON ARRAY OF BIGINT". An enum's are texts. */
+    static DataType arrayOf(DataType element) {
+        return element.is(Kind.ARRAY, Kind.JSON, Kind.BYTES)
+                ? ARRAY
+                : ARRAY.limited(
+                        ARRAY_OF + (element.is(Kind.UNKNOWN, Kind.TEXT) ? TEXT : element).declared,
+                        ARRAY.limit.orElseThrow().condition);
+    }
+
+    /** Returns the type of the elements that the name of a limit gives. */
+    static DataType ofElementsIn(String limit) {
+        return limit.startsWith(ARRAY_OF) ? of(limit.substring(ARRAY_OF.length())) : UNKNOWN;
     }
 
     /** Returns the type of the elements of an array type. */

@@ -82,7 +82,7 @@ final class Enums {
             boolean ifMissing = action.accept("IF NOT EXISTS");
             String label = action.word();
             if (!ifMissing || !labels.contains(label)) {
-                labels.add(label); // BEFORE and AFTER mean nothing, since labels are sorted as text
+                labels.add(positionOfLabel(name, labels, action), label);
                 addLabel(name, labels);
             }
         } else if (action.accept("RENAME VALUE")) {
@@ -101,6 +101,18 @@ final class Enums {
         } else {
             throw action.refusal("Add or rename a label, or rename the type.");
         }
+    }
+
+    private static int positionOfLabel(String name, List<String> labels, Cursor place) throws SQLException {
+        boolean isAfter = place.sees("AFTER");
+        if (!place.accept("BEFORE", "AFTER")) {
+            return labels.size();
+        }
+        String neighbor = place.word();
+        if (!labels.contains(neighbor)) {
+            throw Schema.invalid("The enum " + name + " has no label " + literal(neighbor) + ".");
+        }
+        return labels.indexOf(neighbor) + (isAfter ? 1 : 0);
     }
 
     private void addLabel(String name, List<String> labels) throws SQLException {

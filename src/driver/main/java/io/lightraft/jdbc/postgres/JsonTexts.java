@@ -7,12 +7,18 @@ import io.lightraft.jdbc.syntax.Expression.Call;
 import io.lightraft.jdbc.syntax.Expression.Cast;
 import io.lightraft.jdbc.syntax.Expression.Literal;
 import io.lightraft.jdbc.syntax.Expression.Parameter;
+import io.lightraft.jdbc.syntax.Expression.Row;
 import io.lightraft.jdbc.syntax.Fragment;
 import io.lightraft.jdbc.syntax.Rewriter;
+import io.lightraft.jdbc.syntax.Span;
+import io.lightraft.jdbc.syntax.Syntax;
+import io.lightraft.jdbc.syntax.Syntax.Item;
 import io.lightraft.jdbc.syntax.Syntax.Upsert;
 import java.sql.SQLException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
 
@@ -26,6 +32,7 @@ final class JsonTexts {
 
     private final Expressions expressions;
     private final Rewriter out;
+    private final Set<Span> converted = new HashSet<>();
 
     JsonTexts(Expressions expressions) {
         this.expressions = expressions;
@@ -55,12 +62,39 @@ final class JsonTexts {
     boolean convert(Expression value) throws SQLException {
         List<Binary> extractions = extractions(value);
         for (Binary extraction : extractions) {
-            out.replace(
-                    extraction,
-                    Fragment.fill(AS_TEXT, List.of(out.fragment(extraction.left()), out.fragment(extraction.right())))
-                            .sql());
+            if (converted.add(extraction.span())) {
+                out.replace(
+                        extraction,
+                        Fragment.fill(
+                                        AS_TEXT,
+                                        List.of(out.fragment(extraction.left()), out.fragment(extraction.right())))
+                                .sql());
+            }
         }
         return !extractions.isEmpty();
+    }
+
+    /** Converts what a node selects, or makes a text of. Call it before the node is rewritten. */
+    void convertWithin(Syntax node) throws SQLException {
+        List<Syntax> children = node.children();
+        if (children.stream()
+                .noneMatch(child ->
+                        child instanceof Expression value && !extractions(value).isEmpty())) {
+            return;
+        }
+        boolean isSelected = node instanceof Item item
+                && expressions.tree.sortTerms().stream()
+                        .noneMatch(term -> term.item().span().equals(item.span()));
+        boolean makesText = node instanceof Expression whole
+                && !(whole instanceof Row)
+                && extractions(whole).isEmpty()
+                && expressions.types.of(whole).is(Kind.TEXT, Kind.ARRAY)
+                && !expressions.context.mayBeIndexed(whole);
+        for (Syntax child : isSelected || makesText ? children : List.<Syntax>of()) {
+            if (child instanceof Expression value) {
+                convert(value);
+            }
+        }
     }
 
     /**

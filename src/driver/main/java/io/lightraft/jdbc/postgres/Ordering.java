@@ -4,6 +4,7 @@ import io.lightraft.jdbc.syntax.Expression;
 import io.lightraft.jdbc.syntax.Expression.Literal;
 import io.lightraft.jdbc.syntax.Expression.Reference;
 import io.lightraft.jdbc.syntax.Expression.Star;
+import io.lightraft.jdbc.syntax.Name;
 import io.lightraft.jdbc.syntax.Names;
 import io.lightraft.jdbc.syntax.Rewriter;
 import io.lightraft.jdbc.syntax.Span;
@@ -11,14 +12,19 @@ import io.lightraft.jdbc.syntax.Syntax;
 import io.lightraft.jdbc.syntax.Syntax.Item;
 import io.lightraft.jdbc.syntax.Syntax.Query;
 import io.lightraft.jdbc.syntax.Syntax.Select;
+import io.lightraft.jdbc.syntax.Syntax.SortTerm;
 import io.lightraft.jdbc.syntax.SyntaxTree;
 import io.lightraft.jdbc.text.SqlNames;
+import io.lightraft.jdbc.value.CompatibilityMode;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.stream.IntStream;
 
@@ -36,40 +42,116 @@ final class Ordering {
     private final Names names;
     private final Rewriter out;
     private final boolean needsValues;
+    private final boolean foldsLabels;
 
     /** The SQL of the result columns, as it was before they got their labels. */
     private final IdentityHashMap<Item, String> values = new IdentityHashMap<>();
 
-    Ordering(Binding binding, Rewriter out) {
+    private final Binding binding;
+    private final EnumOrder enums;
+    private final NotNull notNull;
+
+    /** The terms that must sort as in PostgreSQL, by their values. Empty unless the mode asks for that. */
+    private final IdentityHashMap<Syntax, SortTerm> terms = new IdentityHashMap<>();
+
+    /** The UNIONs that are sorted by more than a column, which SQLite allows only outside them. */
+    private final Set<Span> sortedOutside = new HashSet<>();
+
+    Ordering(Binding binding, Rewriter out, CompatibilityMode mode) {
+        this.binding = binding;
         this.out = out;
         tree = binding.tree();
         names = binding.names();
-        needsValues = tree.all(Select.class).stream()
-                .anyMatch(select -> select.distinctOn().isPresent());
+        enums = new EnumOrder(binding, out);
+        notNull = new NotNull(binding);
+        foldsLabels = mode.isPostgresql15();
+        if (mode.isPostgresql15()) {
+            tree.sortTerms().forEach(term -> terms.put(term.item().value(), term));
+        }
+        needsValues = !terms.isEmpty()
+                || tree.all(Select.class).stream()
+                        .anyMatch(select -> select.distinctOn().isPresent());
+    }
+
+    /** Translates the ORDER BY of an aggregate, a window or a write. Call it before a call is replaced as a whole. */
+    void translateWithin(Syntax node) throws SQLException {
+        for (Syntax child : terms.isEmpty() || node instanceof Item ? List.<Syntax>of() : node.children()) {
+            SortTerm term = terms.get(child);
+            if (term != null) {
+                Expression value = term.item().value();
+                List<String> labels = enums.labelsOf(List.of(value));
+                String sql = labels.isEmpty() ? out.sql(value) : EnumOrder.position(out.sql(value), labels);
+                out.replace(term.item(), sql + direction(term.item(), notNull.holdsFor(value)));
+            }
+        }
     }
 
     /** Call it for each node, from the inside out. */
     void translate(Syntax node) throws SQLException {
         if (node instanceof Item item && needsValues) {
             values.put(item, out.sql(item.value()));
-        } else if (node instanceof Query query) {
+        } else if (node instanceof Query query && needsValues) {
+            List<Key> keys = new ArrayList<>();
+            for (Item term : query.order()) {
+                keys.add(translate(term, query));
+            }
             for (Syntax arm : query.arms()) {
                 if (arm instanceof Select select && select.distinctOn().isPresent()) {
-                    keepFirstRows(select, query.arms().size() == 1 ? keys(query, select) : List.of());
+                    keepFirstRows(select, query.arms().size() == 1 ? keys : List.of());
                 }
             }
         }
     }
 
-    private List<Key> keys(Query query, Select select) throws SQLException {
-        List<Key> keys = new ArrayList<>();
-        for (Item term : query.order()) {
-            keys.add(new Key(
-                    term,
-                    valueOf(term.value(), select),
-                    tree.source(new Span(term.value().span().end(), term.span().end()))));
+    /** Call it for each query, when its arms have their SQL. */
+    void finish(Query query) throws SQLException {
+        if (sortedOutside.contains(query.span())) {
+            Span arms = query.arms()
+                    .get(0)
+                    .span()
+                    .through(query.arms().get(query.arms().size() - 1).span());
+            out.replace(arms, "SELECT * FROM (" + out.sql(arms) + ")");
         }
-        return keys;
+    }
+
+    private Key translate(Item term, Query query) throws SQLException {
+        Expression value = term.value();
+        OptionalInt position = positionOf(value, query);
+        Optional<Names.Column> column =
+                position.isPresent() ? Optional.of(names.columns(query).get(position.getAsInt())) : Optional.empty();
+        Optional<Select> only = query.arms().size() == 1 && query.arms().get(0) instanceof Select select
+                ? Optional.of(select)
+                : Optional.empty();
+        String sql = only.isPresent()
+                ? valueOf(value, only.get())
+                : SqlNames.quote(column.map(Names.Column::name).orElse(""));
+        if (!terms.containsKey(value)) {
+            return new Key(term, sql, direction(term, /* isNeverNull= */ true));
+        }
+        List<String> labels = column.isPresent()
+                ? EnumOrder.labelsOf(binding.bases().of(column.get()))
+                : enums.labelsOf(List.of(value));
+        boolean isEnum = !labels.isEmpty() && (only.isPresent() || column.isPresent());
+        String direction = direction(
+                term,
+                column.isPresent() ? notNull.holdsFor(column.get()) : only.isPresent() && notNull.holdsFor(value));
+        Key key = new Key(term, isEnum ? EnumOrder.position(sql, labels) : sql, direction);
+        out.replace(term, (isEnum ? key.sql : out.sql(value)) + direction);
+        if (isEnum && only.isEmpty()) {
+            sortedOutside.add(query.span());
+        }
+        return key;
+    }
+
+    /** To PostgreSQL, NULL is above all values. */
+    private String direction(Item item, boolean isNeverNull) {
+        String written =
+                tree.source(new Span(item.value().span().end(), item.span().end()));
+        SortTerm term = terms.get(item.value());
+        if (term == null || term.placesNulls() || isNeverNull) {
+            return written;
+        }
+        return written + (term.isDescending() ? " NULLS FIRST" : " NULLS LAST");
     }
 
     /** Returns the position of the column that a term names by its position or label, from 0. */
@@ -105,6 +187,17 @@ final class Ordering {
         throw new IllegalStateException("no item has the column " + position);
     }
 
+    private String labelOf(Names.Column column, Select select) {
+        for (Item item : foldsLabels ? select.items() : List.<Item>of()) {
+            Optional<Name> written = item.alias()
+                    .or(() -> item.value() instanceof Reference name ? Optional.of(name.name()) : Optional.empty());
+            if (written.filter(name -> name.text().equals(column.name())).isPresent()) {
+                return Labels.of(written.get(), tree);
+            }
+        }
+        return column.name().isEmpty() ? "?column?" : column.name();
+    }
+
     /** Translates DISTINCT ON: numbers the rows of each key, and keeps the first. */
     private void keepFirstRows(Select select, List<Key> order) throws SQLException {
         Syntax.DistinctOn distinct = select.distinctOn().orElseThrow();
@@ -116,8 +209,7 @@ final class Ordering {
         StringJoiner labeled = new StringJoiner(", ");
         for (Names.Column column : names.columns(select)) {
             columns.add("column_" + (columns.size() + 1));
-            labeled.add("column_" + columns.size() + " AS "
-                    + SqlNames.quote(column.name().isEmpty() ? "?column?" : column.name()));
+            labeled.add("column_" + columns.size() + " AS " + SqlNames.quote(labelOf(column, select)));
         }
         if (columns.isEmpty()) {
             return;

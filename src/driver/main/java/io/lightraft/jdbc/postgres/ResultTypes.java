@@ -7,14 +7,17 @@ import io.lightraft.jdbc.syntax.Expression.Call;
 import io.lightraft.jdbc.syntax.Expression.Reference;
 import io.lightraft.jdbc.syntax.Names;
 import io.lightraft.jdbc.syntax.Nesting;
+import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.text.TableColumn;
+import io.lightraft.jdbc.value.CompatibilityMode;
 import io.lightraft.jdbc.value.DeclaredType;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * Finds the types of a result's columns, since SQLite reports none for those that it computes. A nameless type leaves
@@ -23,7 +26,8 @@ import java.util.Optional;
  * @param sql as the program wrote it
  * @param parameters the types that are known, by the parameter's number
  */
-record ResultTypes(String sql, Map<Integer, DataType> parameters) implements TableKeys.Derivation<List<DeclaredType>> {
+record ResultTypes(String sql, Map<Integer, DataType> parameters, CompatibilityMode mode)
+        implements TableKeys.Derivation<List<DeclaredType>> {
 
     private interface Declaring {
         DeclaredType of(Binding binding, Names.Column column) throws SQLException;
@@ -64,17 +68,36 @@ record ResultTypes(String sql, Map<Integer, DataType> parameters) implements Tab
             case BOOLEAN, DATE, TIME, TIMESTAMP -> type.size();
             case DECIMAL ->
                 typed.places().isPresent() ? DeclaredType.ofScale(typed.places().getAsInt()) : DataType.NUMERIC.size();
-            case INTEGER -> (Types.isLong(type) ? type : DataType.UNKNOWN).size();
+            case INTEGER ->
+                (Types.isLong(type) || isBigserial(binding.bases().of(column)) ? DataType.BIGINT : DataType.UNKNOWN)
+                        .size();
+            case UUID -> mode.isPostgresql15() ? DeclaredType.UUID_OBJECT : DataType.UNKNOWN.size();
             case UNKNOWN -> (adds(column) ? DataType.BIGINT : type).size();
             case ARRAY -> ofArray(binding, column);
             default -> DataType.UNKNOWN.size();
         };
     }
 
-    /** Other arrays than those of {@code array_agg} have always been read as their JSON. */
+    /** A generated key counts as one unless it is known to be a {@code serial}. */
+    private boolean isBigserial(Optional<CreateTable.Column> column) {
+        return mode.isPostgresql15()
+                && column.filter(key -> key.constraints().stream().anyMatch(CreateTable.Constraint::isAutoincrement)
+                                && BaseColumns.limitOf(key).isEmpty())
+                        .isPresent();
+    }
+
+    /** With {@code compatibility=postgresql}, programs read other arrays than those of {@code array_agg} as their JSON. */
     private DeclaredType ofArray(Binding binding, Names.Column column) throws SQLException {
-        Optional<Expression> element = aggregated(binding, column, new Nesting());
-        return element.isPresent() ? binding.types().of(element.get()).size().inArray() : DataType.UNKNOWN.size();
+        Optional<Expression> aggregated = aggregated(binding, column, new Nesting());
+        if (aggregated.isPresent()) {
+            DataType element = binding.types().of(aggregated.get());
+            return (isBigserial(binding.bases().of(aggregated.get())) ? DataType.BIGINT : element)
+                    .size()
+                    .inArray();
+        }
+        DataType element = DataType.ofElementsIn(
+                binding.bases().of(column).map(BaseColumns::limitOf).orElse(""));
+        return mode.isPostgresql15() ? element.size().inArray() : DataType.UNKNOWN.size();
     }
 
     /** Returns the argument of the {@code array_agg} that gives a column its values. */

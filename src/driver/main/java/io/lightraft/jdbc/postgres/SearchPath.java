@@ -71,6 +71,25 @@ record SearchPath(List<String> schemas, String alias) {
         return " /* in schema " + schema.replace("*/", "") + " */ ";
     }
 
+    /** Returns the name of the enum without labels that records a CREATE SCHEMA. */
+    static String recordOf(String schema) {
+        return "schema " + schema.toLowerCase(Locale.ROOT);
+    }
+
+    /** Leaves out the schemas before the default one that were never created or used, as PostgreSQL does. */
+    SearchPath withoutMissing(Schema schema) throws SQLException {
+        int first = 0;
+        while (first < schemas.indexOf(PUBLIC)
+                && !schemas.get(first).equals(alias)
+                && !schema.has(recordOf(schemas.get(first)))
+                && schema.tablesWith("/* in schema " + schemas.get(first) + " */")
+                        .isEmpty()
+                && schema.tablesWith("/* in schema " + schemas.get(first) + ",").isEmpty()) {
+            first++;
+        }
+        return new SearchPath(schemas.subList(first, schemas.size()), alias);
+    }
+
     /** Returns the path for an object that is created, which only the first schema can have already. */
     SearchPath first() {
         return schemas.size() > 1 ? new SearchPath(schemas.subList(0, 1), alias) : this;

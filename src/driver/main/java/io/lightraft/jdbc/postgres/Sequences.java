@@ -203,8 +203,14 @@ final class Sequences {
     }
 
     private long read(String table, String value) throws SQLException {
-        return Long.parseLong(
-                schema.names("SELECT " + value + " FROM " + quote(table)).get(0));
+        List<String> values = schema.names("SELECT " + value + " FROM " + quote(table));
+        if (values.isEmpty()) {
+            throw new SQLException(
+                    "The sequence " + table
+                            + " is a table whose row has been deleted. Insert one with its next_val, and leave it out when you empty tables.",
+                    "55000");
+        }
+        return Long.parseLong(values.get(0));
     }
 
     /** Whether AUTOINCREMENT can stand in for a sequence. It counts in steps of 1, and for one table. */

@@ -41,6 +41,7 @@ public final class SessionVariables {
 
     private String defaultSchema = "";
     private String chosenSchema = "";
+    private boolean listsSequencesAsTables;
 
     /** Whether {@link #switchForeignKeys} has turned them off. */
     private boolean areForeignKeysOff;
@@ -84,6 +85,15 @@ public final class SessionVariables {
     /** Gives the default schema a second name, as the settings of Flyway and Liquibase do; "" for none. */
     public void nameDefaultSchema(String name) {
         defaultSchema = name.toLowerCase(Locale.ROOT);
+    }
+
+    /** Lets an adapter that treats sequences as tables find them in {@code getTables}. */
+    public void listSequencesAsTables(boolean lists) {
+        listsSequencesAsTables = lists;
+    }
+
+    public boolean listsSequencesAsTables() {
+        return listsSequencesAsTables;
     }
 
     public String defaultSchema() {

@@ -4,6 +4,7 @@ import static io.lightraft.jdbc.postgres.TextFunctions.padding;
 
 import io.lightraft.jdbc.postgres.Types.Typed;
 import io.lightraft.jdbc.syntax.Expression.Call;
+import io.lightraft.jdbc.value.CompatibilityMode;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Locale;
@@ -81,7 +82,7 @@ final class Signatures {
         row("STRPOS", DataType.INTEGER, renamed("instr"));
         row("POSITION", DataType.INTEGER, sql(2, "instr($2, $1)"));
         row("TO_CHAR", DataType.TEXT, ToChar::translate);
-        row("VERSION", DataType.TEXT, sql(0, "'PostgreSQL " + Compatibility.VERSION + " (Lightraft)'"));
+        row("VERSION", DataType.TEXT, sql(0, "'PostgreSQL " + CompatibilityMode.POSTGRESQL_VERSION + " (Lightraft)'"));
         row("CONCAT CONCAT_WS", DataType.TEXT, TextFunctions::concat);
         row("REGEXP_REPLACE", DataType.TEXT, TextFunctions::regexpReplace);
 

@@ -8,6 +8,7 @@ import io.lightraft.jdbc.text.CreateTable.Column;
 import io.lightraft.jdbc.text.CreateTable.Constraint;
 import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.text.SqlNames;
+import io.lightraft.jdbc.value.CompatibilityMode;
 import io.lightraft.jdbc.value.DateTimes;
 import java.sql.SQLException;
 import java.util.List;
@@ -48,7 +49,12 @@ public final class SqliteAlterTable {
             schema.run(sql);
             return;
         }
-        Tables tables = new Tables(schema, new Casts(dateTimes), dateTimes.zone(), new SearchPath(List.of(), ""));
+        Tables tables = new Tables(
+                schema,
+                new Casts(dateTimes),
+                dateTimes.zone(),
+                new SearchPath(List.of(), ""),
+                CompatibilityMode.SQLITE);
         tables.lock(List.of(name));
         new SqliteAlterTable(tables, name).run(words.items());
     }

@@ -114,6 +114,13 @@ final class Statements {
             if (!ifMissing || !tables.isCreated(name)) {
                 tables.sequences.create(name.name(), tables.path.commentFor(name), words);
             }
+        } else if (words.accept("SCHEMA")) {
+            words.accept("IF NOT EXISTS");
+            words.accept("AUTHORIZATION");
+            String name = words.word();
+            if (!name.equalsIgnoreCase(SearchPath.PUBLIC) && !schema.has(SearchPath.recordOf(name))) {
+                tables.enums.create(SearchPath.recordOf(name), " ", List.of());
+            }
         } else if (words.accept("TYPE")) {
             Name name = words.qualifiedName();
             words.expect("AS ENUM");

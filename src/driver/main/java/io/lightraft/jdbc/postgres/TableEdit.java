@@ -77,7 +77,7 @@ final class TableEdit {
         String identity = written.identity();
         Column plain = written.withoutIdentity();
         String type = plain.type().isEmpty() ? new Cursor(identity).until("(") : plain.type();
-        Column column = Column.of(quote(written.name()));
+        Column column = Column.of(quote(tables.columnName(written.name(), written.nameSql())));
         table.columns().set(table.columns().indexOf(given), column);
         // Only SQLite has columns without a type.
         DataType dataType = type.isEmpty() ? DataType.UNKNOWN : tables.typeNamed(type);
@@ -87,6 +87,9 @@ final class TableEdit {
         }
         if (!identity.isEmpty()) {
             makeIdentity(column, new Cursor(identity));
+        }
+        if (tables.mode.isPostgresql15() && Sequences.of(column).isPresent() && !Types.isLong(dataType)) {
+            DataType.SERIAL.check(column.name()).ifPresent(column::add);
         }
         if (type.equalsIgnoreCase("IDENTITY") && table.primaryKey().isEmpty()) { // H2's type is the key too
             column.add("PRIMARY KEY");

@@ -16,6 +16,7 @@ import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.text.CreateTable.Column;
 import io.lightraft.jdbc.text.CreateTable.Constraint;
 import io.lightraft.jdbc.text.SqlNames;
+import io.lightraft.jdbc.value.CompatibilityMode;
 import java.sql.SQLException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -43,11 +44,13 @@ final class Tables {
     final Casts casts;
     final Dependents dependents;
     final SearchPath path;
+    final CompatibilityMode mode;
 
     private final DeferredChecks deferredChecks;
     private final ZoneId zone;
 
-    Tables(Schema schema, Casts casts, ZoneId zone, SearchPath path) {
+    Tables(Schema schema, Casts casts, ZoneId zone, SearchPath path, CompatibilityMode mode) {
+        this.mode = mode;
         this.path = path;
         dependents = new Dependents(schema);
         deferredChecks = new DeferredChecks(schema, dependents);
@@ -262,7 +265,9 @@ final class Tables {
 
     DataType typeNamed(String written) throws SQLException {
         DataType type = DataType.of(written);
-        if (!type.is(Kind.UNKNOWN)) {
+        if (type.is(Kind.ARRAY) && mode.isPostgresql15()) {
+            return DataType.arrayOf(DataType.ofElements(written));
+        } else if (!type.is(Kind.UNKNOWN)) {
             return type;
         }
         Cursor words = new Cursor(written);
@@ -274,6 +279,11 @@ final class Tables {
             throw new Refusal(written, "It is neither an enum nor a type that Lightraft has. Use text or a number.");
         }
         return found.get();
+    }
+
+    /** Returns the name for a new column. PostgreSQL puts one without quotes into lower case. */
+    String columnName(String name, String written) {
+        return mode.isPostgresql15() && name.equals(written) ? Labels.folded(name) : name;
     }
 
     /** Translates SQL that becomes part of a definition, and may use the columns of a table. */

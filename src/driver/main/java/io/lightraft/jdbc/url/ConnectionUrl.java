@@ -94,7 +94,8 @@ public final class ConnectionUrl {
         values.putIfAbsent(Property.TYPES, "declared");
         values.putIfAbsent(Property.CASE_SENSITIVE_LIKE, "on");
         if (writesMillis()) {
-            throw invalid("compatibility=postgresql stores dates as text. Remove dates=millis, or replace"
+            throw invalid("compatibility=" + get(Property.COMPATIBILITY)
+                    + " stores dates as text. Remove dates=millis, or replace"
                     + " compatibility with isolation=read-committed&types=declared");
         }
     }

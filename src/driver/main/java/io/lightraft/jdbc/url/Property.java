@@ -19,8 +19,9 @@ public enum Property {
     SOCKET_TIMEOUT("0", "", "Timeout for a statement, in milliseconds or with a unit (5s). 0 means no limit"),
     COMPATIBILITY(
             "sqlite",
-            "sqlite|postgresql",
-            "postgresql runs an application from PostgreSQL or H2, with its migrations. It sets isolation and types"),
+            "sqlite|postgresql|postgresql-15",
+            "postgresql-15 runs an application from PostgreSQL or H2, with its migrations. It sets isolation and types."
+                    + " postgresql is its predecessor"),
     ISOLATION(
             "serializable",
             "serializable|read-committed",

@@ -170,6 +170,8 @@ public final class Conversions {
                             : value;
                 case Types.BIGINT:
                     return value;
+                case Types.OTHER:
+                    return Values.uuid(value);
                 default:
             }
         } catch (SQLException e) {

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record DeclaredType(String name, int precision, int scale) {
 
+    /** The type of a result that is read as a UUID. No declared name is in lower case. */
+    public static final DeclaredType UUID_OBJECT = new DeclaredType("uuid", 0, 0);
+
     private static final Pattern FORM =
             Pattern.compile("([^(]*)(?:\\(\\s*(\\d{1,9})\\s*(?:,\\s*(\\d{1,9})\\s*)?\\).*)?.*");
 
@@ -105,6 +108,8 @@ public record DeclaredType(String name, int precision, int scale) {
             return known;
         } else if (isArray()) {
             return Types.ARRAY;
+        } else if (equals(UUID_OBJECT)) {
+            return Types.OTHER;
         } else if (name.contains("INT")) {
             return Types.INTEGER;
         } else if (name.contains("CHAR") || name.contains("CLOB") || name.contains("TEXT") || name.contains("STRING")) {

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -59,24 +60,34 @@ class DdlAsOnPostgresTests {
         }
     }
 
-    /** The file has a paragraph for each construct: a title, then one statement on each line. */
-    static Stream<Named<List<String>>> constructs() throws IOException {
-        try (InputStream file = DdlAsOnPostgresTests.class.getResourceAsStream("/postgres/constructs.txt")) {
+    static Stream<Arguments> constructs() throws IOException {
+        return Stream.of(
+                        paragraphs("constructs.txt", "postgresql"),
+                        paragraphs("constructs.txt", "postgresql-15"),
+                        paragraphs("constructs-15.txt", "postgresql-15"))
+                .flatMap(List::stream);
+    }
+
+    /** A file has a paragraph for each construct: a title, then one statement on each line. */
+    private static List<Arguments> paragraphs(String name, String compatibility) throws IOException {
+        try (InputStream file = DdlAsOnPostgresTests.class.getResourceAsStream("/postgres/" + name)) {
             return Arrays.stream(new String(file.readAllBytes(), UTF_8).split("\n\n"))
                     .map(paragraph -> paragraph.lines().toList())
-                    .map(lines -> Named.of(lines.get(0), lines.subList(1, lines.size())));
+                    .map(lines -> Arguments.of(compatibility, Named.of(lines.get(0), lines.subList(1, lines.size()))))
+                    .toList();
         }
     }
 
     @ParameterizedTest
     @MethodSource("constructs")
-    void bothAcceptAndStoreTheSame(List<String> lines) throws SQLException {
+    void bothAcceptAndStoreTheSame(String compatibility, List<String> lines) throws SQLException {
         try (Statement reset = postgres.createStatement()) {
-            reset.execute("RESET ALL; DROP SCHEMA public CASCADE; CREATE SCHEMA public; SET TIME ZONE 'UTC'");
+            reset.execute(
+                    "RESET ALL; DROP SCHEMA IF EXISTS public, elsewhere CASCADE; CREATE SCHEMA public; SET TIME ZONE 'UTC'");
         }
         SoftAssertions softly = new SoftAssertions();
         try (OneNode node = OneNode.shared();
-                Connection lightraft = node.connect("?compatibility=postgresql")) {
+                Connection lightraft = node.connect("?compatibility=" + compatibility)) {
             for (String line : lines) {
                 boolean fails = line.startsWith(FAILS);
                 String sql = fails ? line.substring(FAILS.length()) : line;

@@ -72,12 +72,13 @@ class ExpressionsAsOnPostgresTests {
         }
     }
 
-    @Test
-    void generatedStatementsGiveTheSameValuesAndClasses() throws SQLException {
+    @ParameterizedTest
+    @ValueSource(strings = {OPTION, OPTION + "-15"})
+    void generatedStatementsGiveTheSameValuesAndClasses(String option) throws SQLException {
         SoftAssertions softly = new SoftAssertions();
         try (OneNode node = OneNode.shared();
                 Connection postgres = DriverManager.getConnection(server.newDatabase());
-                Connection lightraft = node.connect(OPTION)) {
+                Connection lightraft = node.connect(option)) {
             for (long seed : Seeds.upTo(20)) {
                 NestedStatements statements = new NestedStatements(seed, /* hasFurtherForms= */ false);
                 createTables(statements, postgres, lightraft);

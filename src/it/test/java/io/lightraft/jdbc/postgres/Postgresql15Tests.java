@@ -1,0 +1,249 @@
+package io.lightraft.jdbc.postgres;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.lightraft.jdbc.OneNode;
+import jakarta.persistence.Entity;
+import jakarta.persistence.GeneratedValue;
+import jakarta.persistence.GenerationType;
+import jakarta.persistence.Id;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Array;
+import java.sql.Connection;
+import java.sql.DatabaseMetaData;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Handler;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
+import org.hibernate.SessionFactory;
+import org.hibernate.cfg.Configuration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+import org.springframework.jdbc.support.GeneratedKeyHolder;
+
+/** How {@code compatibility=postgresql-15} differs from {@code postgresql}, apart from {@code constructs-15.txt}. */
+class Postgresql15Tests {
+    private static final String OPTION = "?compatibility=postgresql-15";
+
+    private OneNode node;
+    private Connection connection;
+    private Connection earlier;
+    private JdbcTemplate db;
+    private JdbcTemplate earlierDb;
+
+    @Entity(name = "Task")
+    static class Task {
+        Integer rank;
+
+        @Id
+        @GeneratedValue(strategy = GenerationType.IDENTITY)
+        Long id;
+    }
+
+    @Entity(name = "Note")
+    static class Note {
+        @Id
+        @GeneratedValue
+        Long id;
+    }
+
+    @BeforeEach
+    void connect() throws SQLException {
+        node = OneNode.shared();
+        connection = node.connect(OPTION);
+        earlier = node.connect("?compatibility=postgresql");
+        db = new JdbcTemplate(new SingleConnectionDataSource(connection, true));
+        earlierDb = new JdbcTemplate(new SingleConnectionDataSource(earlier, true));
+    }
+
+    @AfterEach
+    void close() throws SQLException {
+        connection.close();
+        earlier.close();
+        node.close();
+    }
+
+    @Test
+    void bothValuesUseOneDatabaseEachByItsOwnRules() {
+        UUID token = UUID.randomUUID();
+        earlierDb.execute(
+                "CREATE TYPE size AS ENUM ('small', 'large'); CREATE TABLE t(id bigserial PRIMARY KEY, Token uuid, s size, tags text[])");
+        db.update(
+                "INSERT INTO t(token, s, tags) VALUES (?, 'small', ARRAY['a']), (NULL, 'large', NULL), (NULL, NULL, NULL)",
+                token);
+        String query = "SELECT ID, token, 1 AS One, 2 AS \"Two\" FROM t WHERE id = 1";
+
+        assertThat(db.queryForMap(query))
+                .containsExactly(
+                        Map.entry("id", 1L), Map.entry("token", token), Map.entry("one", 1), Map.entry("Two", 2));
+        assertThat(db.queryForMap(query).keySet()).containsExactly("id", "token", "one", "Two");
+        assertThat(earlierDb.queryForMap(query).keySet()).containsExactly("id", "Token", "One", "Two");
+        assertThat(earlierDb.queryForMap(query).values()).containsExactly(1, token.toString(), 1, 2);
+        assertThat(db.queryForList("SELECT id FROM t ORDER BY s", Integer.class))
+                .containsExactly(1, 2, 3);
+        assertThat(earlierDb.queryForList("SELECT id FROM t ORDER BY s", Integer.class))
+                .containsExactly(3, 2, 1);
+        assertThat(db.queryForMap("SELECT tags FROM t WHERE id = 1").get("tags"))
+                .isInstanceOf(Array.class)
+                .hasToString("{a}");
+        assertThat(earlierDb.queryForObject("SELECT 1 / 0", Object.class)).isNull();
+    }
+
+    @Test
+    void generatedKeysHaveAllColumnsWithTheirClasses() {
+        db.execute(
+                "CREATE TABLE t(Name text DEFAULT 'x', ID serial PRIMARY KEY, \"Token\" uuid DEFAULT gen_random_uuid(), n int)");
+
+        assertThat(insertedKeys().keySet()).containsExactly("name", "id", "Token", "n");
+        assertThat(insertedKeys())
+                .containsEntry("id", 2)
+                .hasEntrySatisfying("Token", token -> assertThat(token).isInstanceOf(UUID.class));
+        db.execute("ALTER TABLE t ALTER id TYPE bigint");
+        assertThat(insertedKeys()).containsEntry("id", 3L);
+    }
+
+    private Map<String, Object> insertedKeys() {
+        GeneratedKeyHolder keys = new GeneratedKeyHolder();
+        db.update(own -> own.prepareStatement("INSERT INTO t(n) VALUES (1)", Statement.RETURN_GENERATED_KEYS), keys);
+        return keys.getKeys();
+    }
+
+    @Test
+    void sortedColumnsKeepTheirIndexes() {
+        db.execute(
+                "CREATE TABLE t(id bigserial PRIMARY KEY, a int NOT NULL, b int NOT NULL, c int); CREATE INDEX ON t(a, b); CREATE INDEX ON t(c); CREATE VIEW v AS SELECT * FROM t");
+
+        for (String order : List.of(
+                "t ORDER BY id DESC",
+                "t ORDER BY a, b",
+                "v ORDER BY a DESC, b DESC",
+                "t ORDER BY c",
+                "t ORDER BY c DESC")) {
+            assertThat(db.query(
+                            "EXPLAIN QUERY PLAN SELECT * FROM " + order + " LIMIT 1",
+                            (row, number) -> row.getString("detail")))
+                    .as(order)
+                    .noneMatch(step -> step.contains("TEMP B-TREE"));
+        }
+    }
+
+    @Test
+    void errorsOfRowsHavePostgresqlsStates() {
+        Map.of("SELECT 1 / 0", "22012", "SELECT (VALUES (1), (2))", "21000")
+                .forEach((sql, state) -> assertThatThrownBy(() -> db.queryForList(sql))
+                        .cause()
+                        .isInstanceOfSatisfying(
+                                SQLException.class,
+                                e -> assertThat(e.getSQLState()).isEqualTo(state)));
+    }
+
+    @Test
+    void theMetadataIsPostgresqlsAndASequenceIsNoTable() throws SQLException {
+        db.execute(
+                "CREATE TABLE t(id serial PRIMARY KEY); CREATE SEQUENCE s; CREATE TABLE drawn(next_val bigint); CREATE TABLE u(next_val int, n int)");
+        DatabaseMetaData metadata = connection.getMetaData();
+
+        assertThat(metadata.getDatabaseProductName()).isEqualTo("PostgreSQL");
+        assertThat(metadata.getDatabaseMajorVersion()).isEqualTo(15);
+        assertThat(metadata.getDriverName()).startsWith("Lightraft");
+        assertThat(tables(connection, "TABLE")).containsExactly("t", "u");
+        assertThat(tables(connection, "SEQUENCE")).containsExactly("drawn", "s", "t_id_seq");
+        assertThat(tables(earlier, "TABLE")).hasSize(5);
+    }
+
+    private static List<String> tables(Connection connection, String type) throws SQLException {
+        List<String> names = new ArrayList<>();
+        try (ResultSet rows = connection.getMetaData().getTables(null, null, "%", new String[] {type})) {
+            while (rows.next()) {
+                names.add(rows.getString("TABLE_NAME"));
+            }
+        }
+        return names;
+    }
+
+    @Test
+    void aSchemaThatWasCreatedKeepsItsTablesFromIfExists() {
+        db.execute(
+                "CREATE SCHEMA audit; SET search_path TO audit, public; CREATE TABLE log(id int); RESET search_path");
+
+        assertThatThrownBy(() -> db.execute("DROP TABLE IF EXISTS log"))
+                .rootCause()
+                .hasMessageContaining("created in the schema audit");
+    }
+
+    @Test
+    void hibernateGetsOurDialectAndSortsNullLast() {
+        db.execute(
+                "CREATE TABLE task(rank int, id bigserial PRIMARY KEY); CREATE TABLE note(id bigint PRIMARY KEY); CREATE SEQUENCE note_seq INCREMENT 50");
+        try (SessionFactory factory = new Configuration()
+                .addAnnotatedClass(Task.class)
+                .addAnnotatedClass(Note.class)
+                .setProperty("jakarta.persistence.jdbc.url", node.url + OPTION)
+                .setProperty("hibernate.dialect", "org.hibernate.dialect.PostgreSQLDialect")
+                .setProperty("hibernate.hbm2ddl.auto", "validate")
+                .buildSessionFactory()) {
+            Task ranked = new Task();
+            ranked.rank = 7;
+            factory.inTransaction(
+                    session -> List.of(new Task(), ranked, new Note()).forEach(session::persist));
+
+            assertThat(ranked.id).isEqualTo(2);
+            Map.of("rank", 2L, "rank desc", 1L, "rank nulls first", 1L, "rank desc nulls last", 2L)
+                    .forEach((order, first) -> factory.inSession(session -> assertThat(
+                                    session.createQuery("select id from Task order by " + order, Long.class)
+                                            .setMaxResults(1)
+                                            .list())
+                            .as(order)
+                            .containsExactly(first)));
+        }
+    }
+
+    @Test
+    void anotherZoneThanTheJvmsIsLoggedOnce() throws SQLException {
+        List<String> warnings = new CopyOnWriteArrayList<>();
+        Logger logger = Logger.getLogger("io.lightraft.jdbc");
+        Handler handler = new java.util.logging.StreamHandler() {
+            @Override
+            public synchronized void publish(LogRecord record) {
+                warnings.add(record.getMessage());
+            }
+        };
+        logger.addHandler(handler);
+        try {
+            node.connect(OPTION + "&zone=Pacific/Chatham").close();
+            node.connect(OPTION + "&zone=Pacific/Chatham").close();
+        } finally {
+            logger.removeHandler(handler);
+        }
+
+        assertThat(warnings)
+                .filteredOn(text -> text.contains("Pacific/Chatham"))
+                .hasSize(1);
+    }
+
+    @Test
+    void theManualsTriggerWorks() throws IOException {
+        String manual = Files.readString(Path.of("docs/postgresql.md"));
+        db.execute(manual.substring(manual.indexOf("## Writing a trigger")).split("```(sql)?", 3)[1]);
+        db.execute("INSERT INTO account(balance) VALUES (5); UPDATE account SET balance = balance - 1.5");
+
+        assertThatThrownBy(() -> db.update("UPDATE account SET balance = -1"))
+                .hasMessageContaining("must not be negative");
+        assertThat(db.queryForList(
+                        "SELECT h.balance FROM account_history h, account WHERE updated_at <= now()", String.class))
+                .containsExactly("5.00");
+    }
+}
