@@ -28,16 +28,24 @@ final class SchemaTraits {
 
     private static final Set<String> TABLES_OF_SQLITE = Set.of("sqlite_sequence", "sqlite_stat1", "sqlite_stat4");
 
-    private record Summary(boolean isPlain, boolean hasTriggers, boolean mayCallChanges) {}
+    /** @param isPlainToRead whether nothing that any statement may read keeps it from being plain */
+    private record Summary(boolean isPlainToRead, boolean mayCallChanges) {}
+
+    /** What holds for all definitions, indexes and triggers that a write to one table can reach. */
+    private record Reach(boolean isPlain, boolean hasTriggers) {}
 
     private final CurrentSchema.Fact<Set<String>> ordinaryTables;
+    private final CurrentSchema schema;
     private final CurrentSchema.Fact<Summary> summary;
+    private final CurrentSchema.Fact<Map<String, Reach>> reaches;
     private final CurrentSchema.Fact<Predicate<String>> passesOnWrites;
     private final CurrentSchema.Fact<FullTextCalls> fullTextCalls;
 
     SchemaTraits(CurrentSchema schema) {
         ordinaryTables = schema.fact(HashSet::new);
-        summary = schema.fact(() -> summarize(schema.all()));
+        this.schema = schema;
+        summary = schema.fact(this::summarize);
+        reaches = schema.fact(HashMap::new);
         passesOnWrites = schema.fact(() -> {
             SchemaCatalog catalog = schema.main();
             Map<String, Boolean> known = new HashMap<>();
@@ -55,9 +63,25 @@ final class SchemaTraits {
      * Whether a write whose text {@linkplain #isPlain(String) is plain} can't see the session's counts, no virtual
      * table takes part in it, and the update hook tells which rowid it inserted last.
      */
-    boolean keepsPlain(SqlHead head) throws SQLException {
-        boolean triggersMayInsert = summary.get().hasTriggers && head.inserts();
-        return summary.get().isPlain && !triggersMayInsert;
+    boolean keepsPlain(String table, boolean inserts) throws SQLException {
+        if (!summary.get().isPlainToRead) {
+            return false;
+        }
+        SchemaCatalog catalog = schema.main();
+        // Names that the schema lacks share an entry, so that clients can't fill the map.
+        Reach reach =
+                reaches.get().computeIfAbsent(catalog.find(table) == null ? "" : table, name -> reachOf(name, catalog));
+        return reach.isPlain && !(inserts && reach.hasTriggers);
+    }
+
+    private static Reach reachOf(String table, SchemaCatalog catalog) {
+        List<SchemaObject> reached = catalog.reachOf(table).stream()
+                .flatMap(name -> catalog.objectsOf(name).stream())
+                .filter(object -> !isOwn(object))
+                .toList();
+        return new Reach(
+                reached.stream().allMatch(object -> isPlain(object.sql())),
+                reached.stream().anyMatch(object -> object.type() == SchemaObject.Type.TRIGGER));
     }
 
     /** See {@link SchemaCatalog#mayPassOnWrites}. */
@@ -77,13 +101,23 @@ final class SchemaTraits {
         return fullTextCalls.get().mayBeIn(sql);
     }
 
-    private static Summary summarize(List<SchemaObject> schema) {
+    private Summary summarize() throws SQLException {
         List<SchemaObject> all =
-                schema.stream().filter(object -> !isOwn(object)).toList();
+                schema.all().stream().filter(object -> !isOwn(object)).toList();
         return new Summary(
-                all.stream().allMatch(object -> !object.isVirtualTable() && isPlain(object.sql())),
-                all.stream().anyMatch(object -> object.type() == SchemaObject.Type.TRIGGER),
+                all.stream().allMatch(SchemaTraits::isPlainToRead)
+                        && schema.temporary().stream().allMatch(object -> !object.runsCode() && isPlain(object.sql())),
                 all.stream().anyMatch(object -> AsciiCase.contains(object.sql(), "changes")));
+    }
+
+    /**
+     * Reading evaluates only views and generated columns. A virtual table counts for every write, as any savepoint makes it
+     * store what it has buffered.
+     */
+    private static boolean isPlainToRead(SchemaObject object) {
+        boolean mayCompute =
+                object.isTableOrView() && SqlLexer.tokens(object.sql()).stream().anyMatch(token -> token.isWord("AS"));
+        return !object.isVirtualTable() && (!mayCompute || isPlain(object.sql()));
     }
 
     private static boolean isOwn(SchemaObject object) {

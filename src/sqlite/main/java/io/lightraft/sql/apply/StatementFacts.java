@@ -9,9 +9,11 @@ import io.lightraft.sql.guard.LongTexts;
 import io.lightraft.sql.schema.AssumedSchema;
 import io.lightraft.sql.schema.CurrentSchema;
 import io.lightraft.sql.schema.TableList;
+import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlTexts;
 import java.sql.SQLException;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConnection;
@@ -30,6 +32,7 @@ final class StatementFacts {
     private boolean hasFailed;
     private boolean hasChangedFewRows;
     private boolean fitsSchema;
+    private @Nullable String table;
     private @Nullable Boolean plainWrite;
     private @Nullable Boolean bulkWrite;
     private @Nullable Boolean plainQuery;
@@ -107,6 +110,15 @@ final class StatementFacts {
                     && SchemaTraits.isPlain(statement.sql());
         }
         return plainWrite;
+    }
+
+    /** Returns the table of a write, in lower case. The head of older rules may name another. */
+    String table() {
+        if (table == null) {
+            table = AsciiCase.lower(
+                    Objects.requireNonNullElse(SqlHead.of(statement.sql()).table(), ""));
+        }
+        return table;
     }
 
     boolean mayBeBulkWrite() {

@@ -160,7 +160,10 @@ final class StatementRunner implements AutoCloseable {
 
     /** Whether a statement is a plain write; see {@link SchemaTraits#keepsPlain}. */
     boolean isPlainWrite(CachedStatement text) throws SQLException {
-        return !command.changedSchema && StatementFacts.of(text).isPlainWrite() && traits.keepsPlain(text.head());
+        StatementFacts facts = StatementFacts.of(text);
+        return !command.changedSchema
+                && facts.isPlainWrite()
+                && traits.keepsPlain(facts.table(), text.head().inserts());
     }
 
     /** Returns empty unless a statement is a {@link BulkWrite} whose rows nobody needs to be told of. */

@@ -92,6 +92,10 @@ class ShortcutTests {
                 "CREATE TRIGGER log AFTER UPDATE ON t BEGIN INSERT INTO seen VALUES(new.id, 0, 0); END",
                 "CREATE TRIGGER log BEFORE INSERT ON t BEGIN INSERT INTO seen VALUES(0, 0, 0); END",
                 "CREATE TRIGGER log AFTER DELETE ON t BEGIN INSERT INTO seen VALUES(0, changes(), last_insert_rowid()); END",
+                "CREATE TRIGGER log AFTER DELETE ON child BEGIN INSERT INTO seen VALUES(0, changes(), last_insert_rowid()); END",
+                "CREATE TRIGGER log AFTER UPDATE ON child BEGIN INSERT INTO seen VALUES(0, 0, 0); END",
+                "CREATE TRIGGER log AFTER INSERT ON copy BEGIN INSERT INTO seen VALUES(0, changes(), last_insert_rowid()); END",
+                "ALTER TABLE keyed ADD COLUMN v CHECK(last_insert_rowid() % 2 = 0)",
                 "PRAGMA watch = t"
             })
     void generatedWritesMeanTheSameWithAndWithoutShortcuts(String definition) {
