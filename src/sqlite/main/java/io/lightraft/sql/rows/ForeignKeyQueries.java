@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
  *
  * @param findParent selects the key of the row that the values refer to
  * @param findOrphan has a row if a child with these values has no parent
+ * @param isToRowid whether it refers to the parent's rowid
  */
 public record ForeignKeyQueries(
         TableDefinition parent,
@@ -27,7 +28,8 @@ public record ForeignKeyQueries(
         List<String> parentColumns,
         String findParent,
         String findOrphan,
-        boolean mayBeDeferred) {
+        boolean mayBeDeferred,
+        boolean isToRowid) {
 
     /** Empty if the key doesn't fit its parent. SQLite then refuses the writes that would need it. */
     static Optional<ForeignKeyQueries> of(TableDefinition child, ForeignKey key, TableDefinition parent) {
@@ -62,13 +64,8 @@ public record ForeignKeyQueries(
                 "SELECT " + keyOf(parent) + parents + String.join(" AND ", isParent),
                 "SELECT 1 FROM main." + Token.quoted(child.name()) + " AS child WHERE " + String.join(" AND ", isChild)
                         + " AND NOT EXISTS (SELECT 1" + parents + String.join(" AND ", belongTogether) + ")",
-                ForeignKey.anyIsDeferredIn(child.sql())));
-    }
-
-    /** Whether it refers to the parent's rowid. */
-    public boolean isToRowid() {
-        TableColumn rowid = parent.rowidColumn();
-        return rowid != null && parentColumns.equals(List.of(rowid.name()));
+                ForeignKey.anyIsDeferredIn(child.sql()),
+                to.size() == 1 && to.get(0).equals(parent.rowidColumn())));
     }
 
     private static List<TableColumn> columnsOf(TableDefinition table, List<String> names) {

@@ -165,11 +165,6 @@ public final class RowApplier implements AutoCloseable {
         private final Optional<ChangeRecorder.Rows> watched;
         private final boolean reportsRowids;
 
-        /** Consecutive rows mostly change the same columns. */
-        private BitSet lastColumns = NO_COLUMNS;
-
-        private String lastUpdate = "";
-
         TableWriter(RowChange.Table named, boolean isLoaded, Checks checks) throws SQLException, Mismatch {
             String name = AsciiCase.lower(named.name());
             table = schema.describe(name).orElseThrow(() -> redefined(name));
@@ -200,13 +195,10 @@ public final class RowApplier implements AutoCloseable {
                 write(table.delete(), delete.key(), before);
                 checkForeignKeys(before, List.of(), NO_COLUMNS);
             } else if (change instanceof RowChange.Update update) {
-                if (!update.columns().equals(lastColumns)) {
-                    lastColumns = update.columns();
-                    lastUpdate = table.update(lastColumns);
-                }
+
                 List<@Nullable Object> values = new ArrayList<>(update.key());
                 values.addAll(update.values());
-                write(lastUpdate, values, before);
+                write(table.update(update.columns()), values, before);
                 checkForeignKeys(before, updated(before, update), NO_COLUMNS);
             }
         }

@@ -15,7 +15,9 @@ import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -26,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A table whose changes can be logged as rows. A <i>row</i> here is its key, then its other stored columns, and then what
- * its unique and foreign keys compute from those. Immutable.
+ * its unique and foreign keys compute from those. Confined to its connection's user.
  */
 public final class StoredTable {
 
@@ -39,6 +41,9 @@ public final class StoredTable {
     /** The JDBC driver keeps each sequence in a table that has these columns, among others. */
     private static final List<String> OF_SEQUENCE = List.of("\"next_val\"", "\"increment_by\"", "\"is_owned\"");
 
+    /** An application changes few combinations of columns, but a wide table has very many. */
+    private static final int MAX_UPDATES = 64;
+
     private final String name;
     private final int id;
     private final int checksum;
@@ -46,6 +51,7 @@ public final class StoredTable {
     private final Optional<FullTextTable> fullText;
     private final boolean hasAutoincrement;
     private final boolean hasTriggers;
+    private final boolean isSequence;
     private final BitSet generated = new BitSet();
     private final List<String> terms = new ArrayList<>();
     private final List<String> collations = new ArrayList<>();
@@ -57,6 +63,9 @@ public final class StoredTable {
     private final String select;
     private final String insert;
     private final String delete;
+
+    /** The latest results of {@link #update}. */
+    private final Map<BitSet, String> updates = new HashMap<>();
 
     /** Empty for a view, one of SQLite's or Lightraft's tables, a table without a name for its key, and most virtual ones. */
     public static Optional<StoredTable> describe(String name, SchemaCatalog catalog, SchemaReader reader)
@@ -97,6 +106,7 @@ public final class StoredTable {
                 .filter(column -> column.kind() != TableColumn.Kind.VIRTUAL)
                 .forEach(column -> generated.set(positionOf(Token.quoted(column.name())), column.generated()));
         columns = fullText.map(FullTextTable::columns).orElse(List.copyOf(terms));
+        isSequence = columns.containsAll(OF_SEQUENCE);
         primaryKey = positionsOf(
                 definition.keyColumns().stream().map(TableColumn::name).toList());
         if (fullText.isEmpty()) {
@@ -245,7 +255,7 @@ public final class StoredTable {
     }
 
     public boolean isSequence() {
-        return columns.containsAll(OF_SEQUENCE);
+        return isSequence;
     }
 
     public boolean isGenerated(int column) {
@@ -343,6 +353,13 @@ public final class StoredTable {
 
     /** Returns a statement that takes the key, and then the new values. */
     String update(BitSet changed) {
+        if (updates.size() > MAX_UPDATES) {
+            updates.clear();
+        }
+        return updates.computeIfAbsent(changed, this::updateOf);
+    }
+
+    private String updateOf(BitSet changed) {
         List<String> assignments = new ArrayList<>();
         changed.stream()
                 .forEach(column -> assignments.add(

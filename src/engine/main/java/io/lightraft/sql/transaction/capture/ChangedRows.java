@@ -2,11 +2,11 @@ package io.lightraft.sql.transaction.capture;
 
 import io.lightraft.sql.command.RowChanges;
 import io.lightraft.sql.transaction.lock.LockSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * What the leader keeps in memory of a statement's changes. Names are in lower case.
@@ -46,8 +46,12 @@ public record ChangedRows(
     }
 
     public List<LockSet> locks() {
-        return Stream.of(own.found(), own.keys(), otherRows, newKeys)
-                .filter(locks -> !locks.isEmpty())
-                .toList();
+        List<LockSet> all = new ArrayList<>(4);
+        for (LockSet locks : List.of(own.found(), own.keys(), otherRows, newKeys)) {
+            if (!locks.isEmpty()) {
+                all.add(locks);
+            }
+        }
+        return all;
     }
 }

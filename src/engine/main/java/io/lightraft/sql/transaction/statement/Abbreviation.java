@@ -3,6 +3,7 @@ package io.lightraft.sql.transaction.statement;
 import io.lightraft.sql.command.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,9 @@ final class Abbreviation {
     private Abbreviation() {}
 
     static Statement of(Statement statement) {
+        if (isShort(statement)) {
+            return statement;
+        }
         Map<String, @Nullable Object> named = new LinkedHashMap<>();
         statement.named().entrySet().stream()
                 .limit(MAX_VALUES)
@@ -25,6 +29,21 @@ final class Abbreviation {
         List<@Nullable Object> positional = new ArrayList<>();
         statement.positional().stream().limit(MAX_VALUES).forEach(value -> positional.add(shortened(value)));
         return new Statement(start(statement.sql(), MAX_TEXT_CHARS), positional, named);
+    }
+
+    private static boolean isShort(Statement statement) {
+        return statement.sql().length() <= MAX_TEXT_CHARS
+                && areShort(statement.positional())
+                && areShort(statement.named().values());
+    }
+
+    private static boolean areShort(Collection<@Nullable Object> values) {
+        for (Object value : values) {
+            if (shortened(value) != value) {
+                return false;
+            }
+        }
+        return values.size() <= MAX_VALUES;
     }
 
     private static @Nullable Object shortened(@Nullable Object value) {

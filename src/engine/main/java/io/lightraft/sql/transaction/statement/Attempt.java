@@ -387,7 +387,10 @@ public final class Attempt {
     }
 
     void keepRows(Execution write, RowChanges changes, ChangedRows rows) throws SQLException {
-        long count = rows.locks().stream().mapToLong(LockSet::size).sum();
+        long count = 0;
+        for (LockSet held : rows.locks()) {
+            count += held.size();
+        }
         addChanges(
                 write.recorded(),
                 changes,
