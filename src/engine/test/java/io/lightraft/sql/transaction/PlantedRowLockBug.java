@@ -4,7 +4,7 @@ package io.lightraft.sql.transaction;
 enum PlantedRowLockBug {
     // The private schema
     DROPPED_HOOKS_ARE_NOT_LOADED_AGAIN(
-            "rows/PrivateSchema.java", "containsAll(names) || !isLoaded()", "containsAll(names)", "accounts"),
+            "rows/PrivateSchema.java", "forgetIfDropped();\n        return loadMore", "return loadMore", "accounts"),
     A_TABLE_OF_A_TRIGGER_HAS_NO_HOOKS(
             "transaction/capture/Capture.java", ": tables.names()", ": List.of(text.table())", "triggers that count"),
 

@@ -286,10 +286,21 @@ public final class CommandExecutor implements AutoCloseable {
         return checkedStep(run(recorded, Shortcuts.COUNTS));
     }
 
-    /** Like {@link #step}, but with the hooks that the private schema has loaded. */
-    public StatementResult stepWithHooks(RecordedStatement recorded) throws TransactionLost, SQLException {
+    /**
+     * Like {@link #step}, but with the hooks that the private schema has loaded.
+     *
+     * @param mayStartAgain whether the caller can roll back and repeat it after an {@link Inconclusive}, which saves a savepoint
+     */
+    public StatementResult stepWithHooks(RecordedStatement recorded, boolean mayStartAgain)
+            throws TransactionLost, SQLException {
         privateSchema.noteWrite();
-        return checkedStep(runStatement(recorded, Shortcuts.COUNTS));
+        rows.noteOtherUse();
+        return checkedStep(runStatement(recorded, mayStartAgain ? Shortcuts.ALL : Shortcuts.COUNTS));
+    }
+
+    /** Call it before a statement that the executor doesn't know of. */
+    public void noteOtherUse() {
+        rows.noteOtherUse();
     }
 
     private StatementResult checkedStep(StatementResult result) throws TransactionLost {
@@ -375,6 +386,7 @@ public final class CommandExecutor implements AutoCloseable {
 
     /** Drops the private schema if a statement could notice it. Whether a node has one must show in no result. */
     private void prepareSchema(CachedStatement text) throws SQLException {
+        rows.noteOtherUse();
         SqlHead head = text.head();
         boolean writesRows = head.countsRows();
         if (privateSchema.mayBeLoaded()

@@ -177,10 +177,15 @@ public final class PrivateSchema {
      * @return all tables that can be written now. Empty if SQLite can't read the definitions
      */
     public Optional<Map<String, StoredTable>> load(Collection<String> tables) throws SQLException {
+        forgetIfDropped();
+        return loadMore(tables);
+    }
+
+    /** Like {@link #load}, without asking SQLite whether it still has the definitions. The caller must know or check that. */
+    public Optional<Map<String, StoredTable>> loadMore(Collection<String> tables) throws SQLException {
         List<String> names = new ArrayList<>(tables);
         names.remove(WriteAccess.SEQUENCES); // it is written as it is
-
-        if (!use.get().tables.containsAll(names) || !isLoaded()) {
+        if (loaded.isEmpty() || !use.get().tables.containsAll(names)) {
             reloading(() -> loadWith(names));
         }
         return loaded;
@@ -229,6 +234,11 @@ public final class PrivateSchema {
 
     /** Whether SQLite still has the definitions. A rollback drops them if its transaction has changed a schema. */
     public boolean isLoaded() throws SQLException {
+        forgetIfDropped();
+        return loaded.isPresent();
+    }
+
+    private void forgetIfDropped() throws SQLException {
         try {
             if (loaded.isPresent()) {
                 writer.execute(READ_CANARY);
@@ -239,7 +249,6 @@ public final class PrivateSchema {
             }
             loaded = Optional.empty();
         }
-        return loaded.isPresent();
     }
 
     private void loadAll(Use known) throws SQLException {

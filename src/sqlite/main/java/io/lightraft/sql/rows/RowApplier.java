@@ -65,6 +65,9 @@ public final class RowApplier implements AutoCloseable {
 
     private BooleanSupplier isStopped = () -> false;
 
+    /** Whether the connection has only applied rows since the private schema was last found to be loaded. */
+    private boolean followsRows;
+
     private Premise premise = Premise.NOTHING;
     private final List<DifferingRow> differingRows = new ArrayList<>(0);
     private long differingChars;
@@ -101,9 +104,7 @@ public final class RowApplier implements AutoCloseable {
     }
 
     public void apply(RowChanges changes, Checks checks) throws SQLException, Mismatch {
-        Map<String, StoredTable> loaded = changes.tables().isEmpty()
-                ? Map.of()
-                : schema.load(changes.tables()).orElse(Map.of());
+        Map<String, StoredTable> loaded = changes.tables().isEmpty() ? Map.of() : load(changes.tables());
         Optional<TableWriter> table = Optional.empty();
         deletedDiffering.clear();
         try {
@@ -138,6 +139,17 @@ public final class RowApplier implements AutoCloseable {
                             ? "another write has taken one of its new keys" + where
                             : "its rows can no longer be written" + where + " (" + SqlErrors.message(e) + ")");
         }
+    }
+
+    private Map<String, StoredTable> load(List<String> tables) throws SQLException {
+        Optional<Map<String, StoredTable>> loaded = followsRows ? schema.loadMore(tables) : schema.load(tables);
+        followsRows = true;
+        return loaded.orElse(Map.of());
+    }
+
+    /** Call it when anything but {@link #apply} uses the connection. That may make SQLite drop the private schema. */
+    public void noteOtherUse() {
+        followsRows = false;
     }
 
     private static Mismatch redefined(String table) {
@@ -339,6 +351,7 @@ public final class RowApplier implements AutoCloseable {
     public void close() {
         foreignKeys.ifPresent(ForeignKeyCheck::close);
         foreignKeys = Optional.empty();
+        followsRows = false;
         premise = Premise.NOTHING;
         differingRows.clear();
         differingChars = 0;

@@ -3,6 +3,7 @@ package io.lightraft.sql.transaction.capture;
 import io.lightraft.sql.analysis.TableSet;
 import io.lightraft.sql.analysis.WriteAccess;
 import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
+import io.lightraft.sql.apply.Inconclusive;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.WriteConnection;
@@ -16,6 +17,7 @@ import io.lightraft.sql.transaction.report.FallbackCause;
 import io.lightraft.sql.transaction.rewrite.WriteText;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +43,7 @@ public final class Capture {
      * @param drawsFrom whether it may make a {@link ChangedRows.Draw} from a sequence, whose name is in lower case
      * @param maxLocks how many locks it may need
      * @param maxBytes how large its old rows may be, and its changes
+     * @param mayStartAgain see {@code CommandExecutor.stepWithHooks}
      */
     public record Context(
             ToLongFunction<String> highestAbsentRowid,
@@ -48,7 +51,8 @@ public final class Capture {
             boolean locksParents,
             int maxLocks,
             long maxBytes,
-            BooleanSupplier isLowOnDisk) {}
+            BooleanSupplier isLowOnDisk,
+            boolean mayStartAgain) {}
 
     public interface Write {
         StatementResult run(String sql) throws SQLException, TransactionLost;
@@ -73,6 +77,9 @@ public final class Capture {
 
     /** Present while a statement runs. */
     private Optional<TouchedRows> running = Optional.empty();
+
+    /** Whether SQLite has called one of the functions during the last statement. */
+    private boolean wasCalled;
 
     /** What has made a function fail. To SQLite that is an ordinary error. */
     private @Nullable Throwable fault;
@@ -114,6 +121,7 @@ public final class Capture {
             @Override
             protected void xFunc() throws SQLException {
                 try {
+                    wasCalled = true;
                     if (running.isPresent()) {
                         call.on(running.get(), arguments());
                     }
@@ -136,8 +144,11 @@ public final class Capture {
             throws SQLException, TransactionLost, CaptureRefusedException {
         if (schema.listing().isIn(sql)) {
             throw new CaptureRefusedException(FallbackCause.PRAGMA_FUNCTION);
-        } else if (schema.load(tables.isAll() ? schema.reachOf(text.table()) : tables.names())
-                .isEmpty()) {
+        }
+        Collection<String> names = tables.isAll() ? schema.reachOf(text.table()) : tables.names();
+        // The call of a hook proves that SQLite has them all, unless the statement's own text makes it.
+        boolean assumesHooks = context.mayStartAgain && text.upsertConditions().isEmpty();
+        if ((assumesHooks ? schema.loadMore(names) : schema.load(names)).isEmpty()) {
             throw new CaptureRefusedException(FallbackCause.UNSUPPORTED_TABLE);
         }
         HookSchema loaded = Objects.requireNonNull(hooks);
@@ -151,7 +162,11 @@ public final class Capture {
             }
             StatementResult result = runWith(touched, lockingMetRows(text, sql, loaded), write);
             boolean hasFailed = result instanceof StatementResult.Failed;
-            if (!schema.isLoaded()) { // undoing its first run has dropped the hooks
+            if (assumesHooks && !wasCalled && !schema.isLoaded()) {
+                throw new Inconclusive("SQLite had dropped the hooks");
+            }
+            // Only a rollback can have dropped the hooks: after a failure, or before a second run for a long pattern.
+            if ((hasFailed || writer.needsReopen()) && !schema.isLoaded()) {
                 if (!hasFailed) {
                     throw new CaptureRefusedException(FallbackCause.LONG_PATTERN);
                 }
@@ -159,7 +174,7 @@ public final class Capture {
             } else if (hasFailed && compilesOnlyWithoutHooks(sql)) {
                 throw new CaptureRefusedException(FallbackCause.INVALID_SCHEMA);
             }
-            return new Captured(result, schema.isLoaded() ? touched.compare(hasFailed) : ChangedRows.NONE);
+            return new Captured(result, schema.mayBeLoaded() ? touched.compare(hasFailed) : ChangedRows.NONE);
         } catch (IOException e) {
             LOG.warn("Can't write a transaction's rows to a temporary file beside {}: {}", writer.file(), e.toString());
             throw new CaptureRefusedException(FallbackCause.TEMPORARY_FILE);
@@ -206,6 +221,7 @@ public final class Capture {
     private StatementResult runWith(TouchedRows touched, String sql, Write write)
             throws SQLException, TransactionLost, IOException, CaptureRefusedException {
         running = Optional.of(touched);
+        wasCalled = false;
         try {
             return write.run(sql);
         } finally {

@@ -388,7 +388,7 @@ public final class TransactionConnection {
         Statement sent = write.statement();
         return hooks().run(text, sent.sql(), tables, context, out, sql -> {
             RecordedStatement edited = write.with(new Statement(sql, sent.positional(), sent.named()), write.moment());
-            return watched(() -> executor.stepWithHooks(edited));
+            return watched(() -> executor.stepWithHooks(edited, context.mayStartAgain()));
         });
     }
 
@@ -530,6 +530,7 @@ public final class TransactionConnection {
 
     /** Runs one of Lightraft's own statements. */
     public void execute(String sql) throws SQLException {
+        executor.noteOtherUse();
         areCountsUnsure = true;
         writer.execute(sql);
     }
@@ -537,6 +538,7 @@ public final class TransactionConnection {
     /** Like {@link #execute}, for a statement that may run for long. It can be interrupted. */
     public void executeWatched(String sql, @Nullable Object... parameters)
             throws SQLException, CommandExecutor.TransactionLost {
+        executor.noteOtherUse();
         areCountsUnsure = true;
         watched(() -> {
             writer.execute(sql, parameters);

@@ -167,7 +167,8 @@ public record OldRules(TransactionConnection connection) {
                 /* locksParents= */ false,
                 Integer.MAX_VALUE,
                 2 * MAX_ROW_BYTES,
-                () -> false);
+                () -> false,
+                /* mayStartAgain= */ false);
         WriteText text = record.planner(connection).write(sent.statement().sql());
         try (Spool out = record.services().newSpool()) {
             Capture.Captured again = connection.capture(text, sent, TableSet.ALL, alone, out);

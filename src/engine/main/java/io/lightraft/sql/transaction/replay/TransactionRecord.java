@@ -372,6 +372,7 @@ public final class TransactionRecord implements AutoCloseable {
      * @param leftOut the steps in its tables that the connection doesn't have
      * @param takenRowids by tables in lower case, rowids that generated ones must pass although they are not reserved
      * @param drawsAtOnce whether the caller can commit a {@link ChangedRows.Draw}
+     * @param mayStartAgain see {@link Capture.Context}
      */
     public Capture.Captured capture(
             TransactionConnection connection,
@@ -380,7 +381,8 @@ public final class TransactionRecord implements AutoCloseable {
             TableSet tables,
             BitSet leftOut,
             Map<String, Long> takenRowids,
-            boolean drawsAtOnce)
+            boolean drawsAtOnce,
+            boolean mayStartAgain)
             throws SQLException, TransactionLost, CaptureRefusedException {
         Capture.Context context = new Capture.Context(
                 table -> hasSetting(Setting.IGNORE_CHECK_CONSTRAINTS) // no CHECK would remove a ghost
@@ -396,7 +398,8 @@ public final class TransactionRecord implements AutoCloseable {
                 settings().has(Setting.FOREIGN_KEYS),
                 Math.min(locker.room(), locker.limitPerWrite()),
                 services.maxRowBytes() - writeSet().bytes(),
-                services.isLowOnDisk());
+                services.isLowOnDisk(),
+                mayStartAgain);
         connection.continueFrom(sessionCounts);
         return connection.capture(text, write, tables, context, writeSet().spool());
     }

@@ -4,6 +4,7 @@ import io.lightraft.sql.analysis.JsonFlow;
 import io.lightraft.sql.analysis.StatementAnalysis;
 import io.lightraft.sql.analysis.WriteAccess;
 import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
+import io.lightraft.sql.apply.Inconclusive;
 import io.lightraft.sql.command.RecordedStatement;
 import io.lightraft.sql.command.RowChanges;
 import io.lightraft.sql.command.Statement;
@@ -49,6 +50,9 @@ final class RowWrite {
     /** By table, a rowid that an earlier trial has found locked. */
     private final Map<String, Long> takenRowids = new HashMap<>(0);
 
+    /** Whether a trial may take shortcuts, such as doing without a savepoint. The shared writer undoes it by rolling back everything anyway. */
+    private boolean mayStartAgain;
+
     RowWrite(Attempt attempt, Statement statement) {
         this.attempt = attempt;
         this.statement = statement;
@@ -57,6 +61,7 @@ final class RowWrite {
         locks = attempt.locks;
         analysis = record.analysis(attempt.request.text());
         rowsMark = record.writeSet().bytes();
+        mayStartAgain = !workspace.hasWriteLock();
     }
 
     Outcome run() throws SQLException, TransactionLost, TransactionEndedException {
@@ -67,10 +72,10 @@ final class RowWrite {
                 throw new CaptureRefusedException(FallbackCause.NESTED_JSON); // the hooks include a trigger
             }
             WriteText text = attempt.planner().write(statement.sql());
-            Trial trial = tryWithFewSteps(text);
+            Trial trial = tryUntilConclusive(text);
             while (passesLockedRowid(trial.rows)) {
                 undo();
-                trial = tryWithFewSteps(text);
+                trial = tryUntilConclusive(text);
             }
             return finish(trial);
         } catch (CaptureRefusedException e) {
@@ -87,6 +92,17 @@ final class RowWrite {
         connection.forgetCounts();
         return JsonFlow.isIn(
                 statement.sql(), connection.sqlite(), attempt.planner().catalog());
+    }
+
+    private Trial tryUntilConclusive(WriteText text)
+            throws SQLException, TransactionLost, TransactionEndedException, CaptureRefusedException {
+        try {
+            return tryWithFewSteps(text);
+        } catch (Inconclusive shortcutFailed) {
+            undo();
+            mayStartAgain = false;
+            return tryWithFewSteps(text);
+        }
     }
 
     /** First tries it without the earlier rows of tables that it doesn't search. That stands if it shares no key with them. */
@@ -145,8 +161,8 @@ final class RowWrite {
         RecordedStatement write = attempt.now(statement);
         workspace.beginTrial();
         boolean drawsAtOnce = attempt.request.isInteractive() && !workspace.hasWriteLock() && !record.needsOldForm();
-        Capture.Captured captured =
-                record.capture(connection, text, write, analysis.writes(), leftOut, takenRowids, drawsAtOnce);
+        Capture.Captured captured = record.capture(
+                connection, text, write, analysis.writes(), leftOut, takenRowids, drawsAtOnce, mayStartAgain);
 
         return new Trial(
                 new Execution(connection, write, record.sessionCounts(), captured.result(), connection.counts(), 0, 0),
