@@ -38,6 +38,13 @@ final class Application implements AutoCloseable {
         }
     }
 
+    /** Adds hundreds of tables, and a million rows. */
+    void grow() throws SQLException {
+        try (AppSession session = connect()) {
+            Shop.grow(session, /* tables= */ 300, /* invoices= */ 250_000);
+        }
+    }
+
     void checkSums() throws SQLException {
         try (AppSession session = connect()) {
             Shop.check(session);

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 
 /** Measures Lightraft beside its peers, and writes the tables of {@code docs/performance.md}, which has the usage. */
@@ -16,7 +17,10 @@ final class Benchmark {
         REMOTE,
         SQLITE,
         ETCD,
-        POSTGRES
+        POSTGRES,
+        LARGE,
+        /** Runs only if it is named, and is not part of the manual. */
+        BASELINE
     }
 
     private Benchmark() {}
@@ -26,7 +30,7 @@ final class Benchmark {
         Options options;
         try {
             sections = args.length == 0
-                    ? List.of(Section.values())
+                    ? List.copyOf(EnumSet.complementOf(EnumSet.of(Section.BASELINE)))
                     : Options.named(List.of(args), List.of(Section.values()));
             options = Options.fromSystemProperties();
         } catch (IllegalArgumentException e) {
@@ -44,7 +48,9 @@ final class Benchmark {
                 List<Table> tables = measure(section, options);
                 for (Table table : tables) {
                     System.out.println(table.markdown());
-                    page.write(table, conditions(options));
+                    if (section != Section.BASELINE) {
+                        page.write(table, conditions(options));
+                    }
                 }
                 if (tables.stream().anyMatch(Table::hasFailures)) {
                     failed.add(section);
@@ -67,6 +73,8 @@ final class Benchmark {
             case SQLITE -> new SqliteComparison(options).measure();
             case ETCD -> new EtcdComparison(options).measure();
             case POSTGRES -> new PostgresComparison(options).measure();
+            case LARGE -> new OwnComparison(options).measureLargeDatabase();
+            case BASELINE -> new OwnComparison(options).measureBeside(Options.baselineScript());
         };
     }
 

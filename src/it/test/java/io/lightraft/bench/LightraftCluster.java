@@ -17,6 +17,7 @@ final class LightraftCluster extends MeasuredCluster {
     private static final String SELECT = "SELECT value FROM read WHERE id = ?";
 
     private final String script;
+    private final int portOffset;
 
     /** How the other nodes reach a node's port. */
     interface Route {
@@ -28,13 +29,18 @@ final class LightraftCluster extends MeasuredCluster {
     }
 
     LightraftCluster(Path script, int size, Route route) throws IOException {
+        this(script, size, route, /* portOffset= */ 0);
+    }
+
+    LightraftCluster(Path script, int size, Route route, int portOffset) throws IOException {
         super(size);
+        this.portOffset = portOffset;
         this.script = script.toAbsolutePath().toString();
         StringBuilder toml = new StringBuilder("[cluster]\nname = \"benchmark\"\n");
         for (int node = 0; node < size; node++) {
             toml.append("[[nodes]]\nclientBindPort = %d\nrpcBindPort = %d\nhttpBindPort = %d\n"
-                    .formatted(16_450 + node, 16_460 + node, 16_470 + node));
-            toml.append("rpcAdvertiseAddress = \"127.0.0.1:%d\"\n".formatted(route.to(16_460 + node)));
+                    .formatted(16_450 + portOffset + node, 16_460 + portOffset + node, 16_470 + portOffset + node));
+            toml.append("rpcAdvertiseAddress = \"127.0.0.1:%d\"\n".formatted(route.to(16_460 + portOffset + node)));
         }
         toml.append("[driver]\nname = \"sqlite\"\npathPrefix = \"data/node\"\n");
         Files.writeString(directory.resolve("lightraft.toml"), toml);
@@ -69,7 +75,7 @@ final class LightraftCluster extends MeasuredCluster {
 
     @Override
     String address(int node) {
-        return "127.0.0.1:" + (16_470 + node);
+        return "127.0.0.1:" + (16_470 + portOffset + node);
     }
 
     @Override

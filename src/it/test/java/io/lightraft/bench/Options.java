@@ -43,6 +43,12 @@ record Options(int rounds, Duration time, Duration warmUp, List<Enum<?>> rows, P
                 property("script").map(Path::of).orElse(DEFAULT.script));
     }
 
+    static Path baselineScript() {
+        return Path.of(property("baseline")
+                .orElseThrow(() ->
+                        new IllegalArgumentException("name the start script of the other build with -Dbaseline")));
+    }
+
     <E extends Enum<E>> List<E> rowsOf(Class<E> type) {
         return Stream.of(type.getEnumConstants()).filter(rows::contains).toList();
     }

@@ -1,6 +1,7 @@
 package io.lightraft.bench;
 
 import java.sql.SQLException;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -35,6 +36,27 @@ final class Shop {
         db.fill("till", TILLS);
         db.fill("store", STORES);
         db.fill("ticket", 1);
+    }
+
+    /** Adds earlier invoices of three lines each, and tables that refer to the shop's. Each of those is written once. */
+    static void grow(AppSession db, int tables, int invoices) throws SQLException {
+        db.update("WITH RECURSIVE n(i) AS (VALUES(1) UNION ALL SELECT i + 1 FROM n WHERE i < " + invoices
+                + ") INSERT INTO invoice(customer, size) SELECT i % " + CUSTOMERS + ", 3 FROM n");
+        for (int line = 0; line < 3; line++) {
+            db.update("INSERT INTO invoice_line(invoice, article, cents) SELECT id, (3 * id + " + line + ") % "
+                    + ARTICLES + ", 199 FROM invoice");
+        }
+        db.update("UPDATE article SET sales = sold.n FROM (SELECT article AS id, count(*) AS n FROM invoice_line"
+                + " GROUP BY article) AS sold WHERE sold.id = article.id");
+        List<String> parents = List.of("customer", "article", "invoice");
+        for (int i = 0; i < tables; i++) {
+            db.update(
+                    "CREATE TABLE detail_%d(id BIGSERIAL PRIMARY KEY, code TEXT UNIQUE, owner BIGINT REFERENCES %s(id))"
+                            .formatted(i, parents.get(i % parents.size())));
+        }
+        for (int i = 0; i < tables; i++) {
+            db.update("INSERT INTO detail_" + i + "(code, owner) VALUES('first', 1)");
+        }
     }
 
     static void check(AppSession db) throws SQLException {

@@ -23,6 +23,7 @@ class WorkloadsTests {
                 Application application = new Application("Lightraft", node.url + OPTION);
                 AppSession session = new AppSession(node.connect(OPTION), 0, 0)) {
             application.createTables();
+            Shop.grow(session, /* tables= */ 3, /* invoices= */ 10);
 
             for (AppWorkload workload : AppWorkload.values()) {
                 session.transact(workload.bodyOf(0), workload.ordinal());

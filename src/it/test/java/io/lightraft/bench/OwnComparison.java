@@ -1,0 +1,66 @@
+package io.lightraft.bench;
+
+import java.nio.file.Path;
+import java.util.List;
+
+/** Two clusters of Lightraft that differ in one thing, and are measured in turn. */
+final class OwnComparison {
+
+    /** Lets the second cluster run beside the first. */
+    private static final int OTHER_PORTS = 30;
+
+    private interface Growth {
+        void addTo(Application application) throws Exception;
+    }
+
+    private final Options options;
+
+    OwnComparison(Options options) {
+        this.options = options;
+    }
+
+    /** Compares {@code order} among hundreds of tables and a million rows with the same in the usual database. */
+    List<Table> measureLargeDatabase() throws Exception {
+        Table table =
+                new Table("large", "transactions/s, among 300 tables and a million rows", "in the small database");
+        return compare(table, List.of(AppWorkload.ORDER), Application::grow, options.script());
+    }
+
+    /** Compares this build with an earlier one. */
+    List<Table> measureBeside(Path earlierScript) throws Exception {
+        Table table = new Table("baseline", "transactions/s", "baseline");
+        return compare(table, options.rowsOf(AppWorkload.class), application -> {}, earlierScript);
+    }
+
+    private List<Table> compare(Table table, List<AppWorkload> workloads, Growth growth, Path otherScript)
+            throws Exception {
+        try (LightraftCluster first = new LightraftCluster(options.script(), MeasuredCluster.NODES);
+                LightraftCluster second =
+                        new LightraftCluster(otherScript, MeasuredCluster.NODES, port -> port, OTHER_PORTS)) {
+            first.start();
+            second.start();
+            try (Application ours = new Application("Lightraft", first.recommendedUrl());
+                    Application other = new Application("the other cluster", second.recommendedUrl())) {
+                ours.createTables();
+                other.createTables();
+                growth.addTo(ours);
+                Settling.settle(() -> {
+                    for (AppWorkload workload : workloads) {
+                        ours.perSecond(workload, options.shareOfWarmUp(2 * workloads.size()));
+                        other.perSecond(workload, options.shareOfWarmUp(2 * workloads.size()));
+                    }
+                });
+                for (int round = 0; round < options.rounds(); round++) {
+                    for (AppWorkload workload : workloads) {
+                        Table.Pair rates = table.row("`" + Options.nameOf(workload) + "`: " + workload.description);
+                        rates.ours().measure(() -> ours.perSecond(workload, options.round()));
+                        rates.theirs().measure(() -> other.perSecond(workload, options.round()));
+                    }
+                }
+                ours.checkSums();
+                other.checkSums();
+                return List.of(table);
+            }
+        }
+    }
+}
