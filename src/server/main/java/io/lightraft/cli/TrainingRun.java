@@ -95,6 +95,10 @@ public final class TrainingRun extends Subcommand {
     private static void prepare(String url) throws IOException {
         try (Transfers http = connect(url)) {
             post(http, "/db/execute", "[\"CREATE TABLE IF NOT EXISTS t(a INTEGER PRIMARY KEY, b)\"]");
+            post(
+                    http,
+                    "/db/execute",
+                    "[\"CREATE TABLE IF NOT EXISTS child(id INTEGER PRIMARY KEY AUTOINCREMENT, parent REFERENCES t)\"]");
             readSuccess(http.download("/actuator/health"));
         }
     }
@@ -132,6 +136,7 @@ public final class TrainingRun extends Subcommand {
                 for (String mode : TRANSACTION_MODES) {
                     transaction(stream, mode);
                 }
+                readCommittedTransaction(stream);
             } while (!end.hasPassed());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -143,6 +148,16 @@ public final class TrainingRun extends Subcommand {
         String statement = mode.equals("READONLY") ? "SELECT ?" : "INSERT INTO t(b) VALUES(?)";
         request(stream, "BEGIN " + mode, "SELECT * FROM t WHERE a = ?");
         request(stream, statement);
+        request(stream, "COMMIT");
+    }
+
+    /** This mode is the recommended one, and has code of its own for locks, captured rows and putting those back. */
+    private static void readCommittedTransaction(HranaStream stream) throws IOException {
+        request(stream, "BEGIN ISOLATION LEVEL READ COMMITTED", "SELECT * FROM t WHERE a = ?");
+        request(stream, "INSERT INTO t(b) VALUES(?) RETURNING a");
+        request(stream, "INSERT INTO child(parent) VALUES(?)");
+        request(stream, "SELECT b FROM t WHERE a = ? FOR UPDATE");
+        request(stream, "UPDATE t SET b = b + 1 WHERE a = ?");
         request(stream, "COMMIT");
     }
 
