@@ -3,8 +3,7 @@ package io.lightraft.sql.transaction;
 /** A safety condition of READ COMMITTED, removed at one place, and the {@link Subject} whose scripts must notice. */
 enum PlantedRowLockBug {
     // The private schema
-    DROPPED_HOOKS_ARE_NOT_LOADED_AGAIN(
-            "rows/PrivateSchema.java", "forgetIfDropped();\n        return loadMore", "return loadMore", "accounts"),
+
     A_TABLE_OF_A_TRIGGER_HAS_NO_HOOKS(
             "transaction/capture/Capture.java", ": tables.names()", ": List.of(text.table())", "triggers that count"),
 
@@ -22,7 +21,7 @@ enum PlantedRowLockBug {
             "\"AFTER UPDATE\"",
             "triggers that empty a table"),
     AN_IDLE_UPSERT_LOCKS_NOTHING(
-            "transaction/capture/Capture.java", "text.upsertConditions().isEmpty()", "true", "upserts"),
+            "transaction/capture/Capture.java", "if (text.upsertConditions().isEmpty())", "if (true)", "upserts"),
     SELECTED_JSON_BECOMES_TEXT(
             "transaction/statement/RowWrite.java", "!analysis.access().mayPassJson()", "true", "values"),
 

@@ -148,6 +148,21 @@ enum PlantedTransactionBug {
             "highest > Long.MIN_VALUE",
             "false",
             "transaction.RowLockTests#replays"),
+    UNLOADED_HOOKS_ARE_NOT_LOADED_AGAIN(
+            "rows/PrivateSchema.java",
+            "loaded.isEmpty() || !use",
+            "!use",
+            "transaction.DroppedHooksTests#aWriteIsCapturedAfterAStatementThatSqliteCannotCompile"),
+    DROPPED_HOOKS_ARE_NOT_LOADED_AGAIN(
+            "rows/PrivateSchema.java",
+            "forgetIfDropped();\n        return loadMore",
+            "return loadMore",
+            "transaction.DroppedHooksTests#aWriteIsCapturedAfterARollbackHasDroppedTheHooks"),
+    A_WRITE_WITHOUT_HOOKS_COUNTS_AS_CAPTURED(
+            "transaction/capture/Capture.java",
+            "assumesHooks && !wasCalled",
+            "false",
+            "transaction.DroppedHooksTests#aWriteIsCapturedAfterARollbackHasDroppedTheHooks"),
     A_ROW_IS_LOCKED_AFTER_A_STALE_READ(
             "transaction/leader/StatementLoop.java",
             "appliedIndex() == index",
@@ -185,8 +200,8 @@ enum PlantedTransactionBug {
             "transaction.RowLockTests#replays"),
     STATEMENTS_ARE_REPLAYED_ON_TABLES_THAT_OTHERS_HAVE_CHANGED(
             "transaction/replay/TransactionRecord.java",
-            "lockedTables.sinceIndex().isEmpty()",
-            "true",
+            "|| lockedTables.sinceIndex().isEmpty()) {",
+            "|| true) {",
             "transaction.RowLockTests#withTemporaryTables"),
     A_SOFT_LOCK_NEVER_GIVES_WAY(
             "transaction/lock/LockTable.java", "!passSoftLock(cycle)", "true", "transaction.RowLockTests#replays"),
