@@ -2,6 +2,7 @@ package io.lightraft.sql.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.sql.command.SessionValues;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
@@ -21,27 +22,34 @@ class DroppedHooksTests {
     @TempDir
     Path directory;
 
-    /** Loading a table after a write to a virtual one takes TEMP DDL, whose rollback makes SQLite read the schema again. */
     @Test
-    void aWriteIsCapturedAfterARollbackHasDroppedTheHooks() {
-        assertCapturedAfter(client -> client.run("INSERT INTO word VALUES('a')", "UPDATE counter SET n = 5"));
+    void aWriteIsCapturedAfterSqliteHasReadTheSchemaAgain() {
+        assertCapturedAfter(leader -> {
+            leader.client(BEGIN, "UPDATE counter SET n = 5", "ROLLBACK");
+            leader.server
+                    .sharedWriter()
+                    .submit(turn -> turn.begin(SessionValues.NONE, /* withHooks= */ true)
+                            .execute("PRAGMA writable_schema = RESET"))
+                    .done()
+                    .join();
+        });
     }
 
     @Test
     void aWriteIsCapturedAfterAStatementThatSqliteCannotCompile() {
-        assertCapturedAfter(client -> client.run("UPDATE counter SET n = 5").ask("UPDATE counter SET missing = 1"));
+        assertCapturedAfter(leader -> {
+            Client client = leader.client(BEGIN, "UPDATE counter SET n = 5");
+            assertThat(client.ask("UPDATE counter SET missing = 1")).contains("no such column");
+            client.run("ROLLBACK");
+        });
     }
 
-    private void assertCapturedAfter(Consumer<Client> dropping) {
+    private void assertCapturedAfter(Consumer<ScriptedLeader> dropping) {
         for (String write : WRITES) {
             try (ScriptedLeader leader = new ScriptedLeader(directory.resolve("db" + WRITES.indexOf(write)))) {
-                leader.create(
-                        "CREATE VIRTUAL TABLE word USING fts5(body)",
-                        "CREATE TABLE counter(id INTEGER PRIMARY KEY, n)",
-                        "INSERT INTO counter VALUES(1, 0)");
-                Client first = leader.client(BEGIN);
-                dropping.accept(first);
-                first.run("ROLLBACK");
+                leader.create("CREATE TABLE counter(id INTEGER PRIMARY KEY, n)", "INSERT INTO counter VALUES(1, 0)");
+
+                dropping.accept(leader);
 
                 Client second = leader.client(BEGIN, write);
                 assertThat(second.holdsLock()).isFalse();

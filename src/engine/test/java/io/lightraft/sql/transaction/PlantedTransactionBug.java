@@ -157,12 +157,12 @@ enum PlantedTransactionBug {
             "rows/PrivateSchema.java",
             "forgetIfDropped();\n        return loadMore",
             "return loadMore",
-            "transaction.DroppedHooksTests#aWriteIsCapturedAfterARollbackHasDroppedTheHooks"),
+            "transaction.DroppedHooksTests#aWriteIsCapturedAfterSqliteHasReadTheSchemaAgain"),
     A_WRITE_WITHOUT_HOOKS_COUNTS_AS_CAPTURED(
             "transaction/capture/Capture.java",
             "assumesHooks && !wasCalled",
             "false",
-            "transaction.DroppedHooksTests#aWriteIsCapturedAfterARollbackHasDroppedTheHooks"),
+            "transaction.DroppedHooksTests#aWriteIsCapturedAfterSqliteHasReadTheSchemaAgain"),
     A_ROW_IS_LOCKED_AFTER_A_STALE_READ(
             "transaction/leader/StatementLoop.java",
             "appliedIndex() == index",
