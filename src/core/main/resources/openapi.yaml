@@ -1493,7 +1493,8 @@ components:
             remoteReads: { type: integer, format: int64, description: Those that had to ask another node. }
         diskBytes: { type: integer, format: int64 }
         diskFreeBytes: { type: integer, format: int64 }
-        databaseBytes: { type: integer, format: int64 }
+        databaseBytes: { type: integer, format: int64, description: The database's file and its write-ahead log together. }
+        walBytes: { type: integer, format: int64, description: The write-ahead log alone. An older release leaves it out. }
         logBytes: { type: integer, format: int64 }
         certificateDaysLeft: { type: integer }
         unsavedSeconds: { type: number, description: The age of the oldest write that is not backed up yet. }

@@ -20,6 +20,7 @@ import io.lightraft.sql.Database;
 import io.lightraft.sql.RequestLog;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.transaction.TransactionServer;
+import io.lightraft.sql.watchdog.Watchdog;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +44,7 @@ class ConsoleConfiguration {
             HttpTransport transport,
             RequestLog requests,
             SqliteStateMachine stateMachine,
+            Watchdog watchdog,
             DurableLog log,
             @Nullable CertificateWatch certificates,
             @Nullable ContinuousBackup backup) {
@@ -55,6 +57,7 @@ class ConsoleConfiguration {
                     Stream.of(quarantine.alarm(), transport.otherClusters())
                             .filter(Objects::nonNull)
                             .forEach(alarms::add);
+                    watchdog.wal().alarm().ifPresent(alarms::add);
                     if (saved != null
                             && backup != null
                             && backup.shouldRaiseAlarms()) { // or every node would repeat the alarm

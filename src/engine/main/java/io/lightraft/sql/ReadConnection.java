@@ -23,7 +23,9 @@ import io.lightraft.sql.text.QueryCost;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.SqlTexts;
+import io.lightraft.sql.text.StatementShape;
 import io.lightraft.sql.watchdog.LengthLimit;
+import io.lightraft.sql.watchdog.OpenSnapshot;
 import io.lightraft.sql.watchdog.StatementWatch;
 import io.lightraft.sql.watchdog.Watchdog;
 import java.io.IOException;
@@ -35,6 +37,7 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.util.StringUtils;
 import org.sqlite.ProgressHandler;
 import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteErrorCode;
@@ -60,6 +63,8 @@ final class ReadConnection extends ProgressHandler {
     private static final String TOO_MANY_STUCK =
             "busy: too many full-text or json_patch queries are stuck on this node and can't be interrupted."
                     + " Retry later, or on another node.";
+
+    private static final int MAX_SHOWN_CHARS = 200;
 
     private enum Purpose {
         QUERIES,
@@ -88,6 +93,9 @@ final class ReadConnection extends ProgressHandler {
 
     private @Nullable Session session;
     private Settings sessionSettings = Settings.NONE;
+
+    /** The query that runs, or ran last in this snapshot. */
+    private volatile String lastQuery = "";
 
     ReadConnection(SqliteStateMachine machine, int fileNumber, Watchdog watchdog, PageCache cache) throws SQLException {
         this(machine, fileNumber, watchdog, cache, Purpose.QUERIES);
@@ -166,11 +174,21 @@ final class ReadConnection extends ProgressHandler {
     }
 
     /** Begins a read transaction for a session. The first statement that follows takes the snapshot. */
-    void begin(Session forSession, Settings initialSettings) throws SQLException {
+    void begin(Session forSession, Settings initialSettings, OpenSnapshot.Kind kind) throws SQLException {
+        lastQuery = "";
+        watch.reads(new OpenSnapshot(kind, () -> describe(forSession, kind)));
         session = forSession;
         sessionSettings = initialSettings;
         settings.use(sessionSettings);
         statements.execute("BEGIN");
+    }
+
+    private String describe(Session reading, OpenSnapshot.Kind kind) {
+        String shape =
+                StatementShape.of(lastQuery, machine.analyzer()::isInSchema).sql();
+        return (kind == OpenSnapshot.Kind.QUERY ? "a query of " : "a read-only transaction of ")
+                + reading.user()
+                + (shape.isEmpty() ? "" : ", " + StringUtils.truncate(shape, MAX_SHOWN_CHARS));
     }
 
     /** Switches to the session's new settings, and keeps the snapshot. */
@@ -190,6 +208,8 @@ final class ReadConnection extends ProgressHandler {
     /** Ends the snapshot. Returns false if the reader can't be used again. */
     boolean end() {
         session = null;
+        lastQuery = "";
+        watch.reads(null);
         try {
             statements.execute("ROLLBACK");
             return !queries.hasReplacedFunctions() && !settings.needsReopen();
@@ -200,6 +220,7 @@ final class ReadConnection extends ProgressHandler {
 
     /** Runs one statement and streams its rows to the sink. */
     void read(Statement statement, ResultSink sink) throws IOException {
+        lastQuery = statement.sql();
         try {
             checkLease();
             QueryCost cost = machine.analyzer().schema().cost(statement.sql());

@@ -5,6 +5,7 @@ import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.plan.Step;
 import io.lightraft.sql.transaction.connection.UnseenWrites;
+import io.lightraft.sql.watchdog.OpenSnapshot;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
@@ -78,7 +79,8 @@ final class ReadOnlyTransactions {
     private ReadConnection borrowReader(RequestContext call, OpenTransaction open, Step first) throws IOException {
         try {
             reads.awaitSnapshot(call, first, unseen);
-            ReadConnection reader = readers.borrow(call);
+            OpenSnapshot.Kind kind = OpenSnapshot.Kind.TRANSACTION;
+            ReadConnection reader = readers.borrow(readers.awaitTurn(call, kind), kind);
             open.reader = reader;
             return reader;
         } finally {

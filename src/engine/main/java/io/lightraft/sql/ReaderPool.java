@@ -4,6 +4,7 @@ import io.lightraft.common.Disks;
 import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.analysis.StatementAnalyzer;
+import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.apply.PendingWrites;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.Settings;
@@ -12,6 +13,7 @@ import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.FileUser;
 import io.lightraft.sql.connection.PageCache;
+import io.lightraft.sql.watchdog.OpenSnapshot;
 import io.lightraft.sql.watchdog.Watchdog;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -20,8 +22,11 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -113,6 +118,32 @@ public final class ReaderPool implements FileUser, AutoCloseable {
         return machine.analyzer();
     }
 
+    /** Whether queries that take long should first {@link #awaitTurn}, so that the write-ahead log can start over. */
+    boolean holdsBackLongQueries() {
+        return watchdog.wal().holdsBack(OpenSnapshot.Kind.QUERY);
+    }
+
+    /** Waits while readers of this kind are held back. Returns the call with a new deadline, as this is not its fault. */
+    RequestContext awaitTurn(RequestContext call, OpenSnapshot.Kind kind) {
+        if (!watchdog.wal().holdsBack(kind)) {
+            return call;
+        }
+        ReadOptions options = call.options();
+        CompletableFuture<Void> turn = watchdog.wal().turnOf(kind, options.timeout(), options.endsWork());
+        call.session().setCanceller(() -> turn.cancel(false));
+        try {
+            turn.get();
+        } catch (CancellationException | ExecutionException e) {
+            throw new ReplicaException.Busy("The query was cancelled before it began.");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ReplicaException.Busy("Interrupted while waiting for a read connection. Retry the query.");
+        } finally {
+            call.session().setCanceller(null);
+        }
+        return new RequestContext(call.session(), options, Deadline.in(options.timeout()), call.work());
+    }
+
     /** An action that uses a reader. */
     interface Use<T> {
         T with(ReadConnection reader) throws IOException, SQLException;
@@ -125,7 +156,7 @@ public final class ReaderPool implements FileUser, AutoCloseable {
      * @throws IOException if the action throws it
      */
     <T> T read(RequestContext call, Use<T> use) throws IOException {
-        ReadConnection reader = borrow(call);
+        ReadConnection reader = borrow(call, OpenSnapshot.Kind.QUERY);
         try {
             call.session().readsOn(reader.lease);
             return use.with(reader);
@@ -175,18 +206,18 @@ public final class ReaderPool implements FileUser, AutoCloseable {
      *
      * @throws ReplicaException.Busy if no reader became free in time
      */
-    ReadConnection borrow(RequestContext call) {
+    ReadConnection borrow(RequestContext call, OpenSnapshot.Kind kind) {
         acquire(call.deadline());
         ReadConnection reader = null;
         boolean isLent = false;
         try {
             reader = idleOrNew();
             Settings settings = call.session().settings(limits().settings());
-            reader.begin(call.session(), settings);
+            reader.begin(call.session(), settings, kind);
             if (reader.isOutdated()) {
                 discard(reader);
                 reader = openReader();
-                reader.begin(call.session(), settings);
+                reader.begin(call.session(), settings, kind);
             }
             reader.lease.start(call.work());
             isLent = true;

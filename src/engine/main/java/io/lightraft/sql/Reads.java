@@ -20,6 +20,7 @@ import io.lightraft.sql.plan.Step;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.transaction.FollowerLag;
 import io.lightraft.sql.transaction.connection.UnseenWrites;
+import io.lightraft.sql.watchdog.OpenSnapshot;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -134,7 +135,10 @@ final class Reads {
     }
 
     private void readSnapshot(RequestContext call, Step step, AnswerCounter answers) throws IOException {
-        readers.read(call, reader -> {
+        if (readers.holdsBackLongQueries() && BriefReads.tryRun(readers, call, step, answers)) {
+            return;
+        }
+        readers.read(readers.awaitTurn(call, OpenSnapshot.Kind.QUERY), reader -> {
             forEachStatement(step, answers, statement -> read(call.session(), reader, statement, answers));
             return true;
         });

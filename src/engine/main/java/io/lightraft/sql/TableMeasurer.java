@@ -15,6 +15,7 @@ import io.lightraft.sql.schema.TableDefinition;
 import io.lightraft.sql.schema.UnfinishedIndex;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.Token;
+import io.lightraft.sql.watchdog.OpenSnapshot;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -60,7 +61,8 @@ record TableMeasurer(ReaderPool readers, RequestContext call) {
     /** The end of the reader's snapshot also removes its temporary tables. */
     private <T> T read(Query<T> query) throws IOException {
         Deadline wait = Deadline.in(call.options().timeout());
-        return readers.read(new RequestContext(call.session(), call.options(), wait, call.work()), reader -> {
+        RequestContext one = new RequestContext(call.session(), call.options(), wait, call.work());
+        return readers.read(readers.awaitTurn(one, OpenSnapshot.Kind.QUERY), reader -> {
             try {
                 return query.on(reader.connection);
             } catch (SQLException e) {

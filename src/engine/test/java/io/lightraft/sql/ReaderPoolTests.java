@@ -12,6 +12,7 @@ import io.lightraft.sql.apply.Log;
 import io.lightraft.sql.command.Column;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.connection.WriteAheadLog;
+import io.lightraft.sql.watchdog.OpenSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,12 +98,12 @@ class ReaderPoolTests {
 
     @Test
     void aDeadlineThatHasPassedDoesNotInterruptTheReadersNextUser() {
-        ReadConnection first = node.readers.borrow(call(session, Duration.ofSeconds(30)));
+        ReadConnection first = node.readers.borrow(call(session, Duration.ofSeconds(30)), OpenSnapshot.Kind.QUERY);
         node.readers.giveBack(first);
 
         // SQLite asks the progress handler only after many steps, which add up over the runs of BEGIN and ROLLBACK.
         for (int i = 0; i < 20_000; i++) {
-            ReadConnection reader = node.readers.borrow(call(session, Duration.ofSeconds(30)));
+            ReadConnection reader = node.readers.borrow(call(session, Duration.ofSeconds(30)), OpenSnapshot.Kind.QUERY);
             reader.lease.expire();
             node.readers.giveBack(reader);
             assertThat(reader).isSameAs(first);

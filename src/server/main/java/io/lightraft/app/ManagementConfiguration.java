@@ -31,6 +31,7 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.health.application.DiskSpaceHealthIndicator;
@@ -121,7 +122,7 @@ class ManagementConfiguration {
 
     @Bean
     HealthIndicator readersHealthIndicator(Watchdog watchdog) {
-        return new ReadersHealth(watchdog::stuckCount);
+        return new ReadersHealth(() -> Optional.of(watchdog));
     }
 
     /** {@code diskSpace} in /actuator/health. Checks the disk with the data, not that of the working directory. */

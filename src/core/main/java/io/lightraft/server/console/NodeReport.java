@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param writesPerSecond write requests per second from this node's clients; null until reports have been asked for
  *     over a second
  * @param slowestWritesMillis the 99th percentile of the durations of those writes; null if there were none
+ * @param databaseBytes the database's file and its write-ahead log together
+ * @param walBytes the write-ahead log alone; null from a node of an older release
  * @param certificateDaysLeft the days until the first certificate expires; null if there is no certificate
  * @param unsavedSeconds the age of the oldest write that the backup lacks; null if there is none
  * @param readLease null if the node's release has no read leases
@@ -47,6 +49,7 @@ public record NodeReport(
         long diskBytes,
         long diskFreeBytes,
         long databaseBytes,
+        @Nullable Long walBytes,
         long logBytes,
         @Nullable Long certificateDaysLeft,
         @Nullable Double unsavedSeconds,

@@ -98,7 +98,7 @@ public final class NodeReporter {
         Double perSecond = rate == null ? null : rate.perSecond();
         Double slowestMillis = rate == null ? null : rate.slowestMillis();
         HealthVerdict.State state = known.quarantine() == null ? health.state() : HealthVerdict.State.DOWN;
-        long databaseBytes = database.toFile().length() + new File(database + "-wal").length();
+        long walBytes = new File(database + "-wal").length();
         File disk = Disks.directoryOf(database).toFile();
         return new NodeReport(
                 now.nodeId(),
@@ -115,7 +115,8 @@ public final class NodeReporter {
                 slowestMillis,
                 disk.getTotalSpace(),
                 Disks.freeBytesBeside(database),
-                databaseBytes,
+                database.toFile().length() + walBytes,
+                walBytes,
                 logBytes.getAsLong(),
                 known.certificateDaysLeft(),
                 known.unsavedSeconds(),

@@ -38,6 +38,8 @@ public final class StatementWatch implements AutoCloseable {
 
     private boolean closing;
 
+    private volatile @Nullable OpenSnapshot snapshot;
+
     /** Whether the connection waits for its client, and the number of the wait. It changes for every row. */
     private final AtomicInteger clientWaits = new AtomicInteger();
 
@@ -51,6 +53,16 @@ public final class StatementWatch implements AutoCloseable {
     StatementWatch(SQLiteConnection connection, Consumer<StatementWatch> onClose) {
         this.connection = connection;
         this.onClose = onClose;
+    }
+
+    /** Notes the snapshot that the connection reads from now on; null once it has none. */
+    public void reads(@Nullable OpenSnapshot newSnapshot) {
+        snapshot = newSnapshot;
+    }
+
+    @Nullable
+    OpenSnapshot snapshot() {
+        return snapshot;
     }
 
     /** Sets the limit of the statements that follow. */

@@ -38,6 +38,7 @@ public final class Watchdog implements AutoCloseable {
     private final MemoryBudget memory;
     private final ScheduledThreadPoolExecutor clock;
     private final Executor background;
+    private final WalGuard wal;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private volatile boolean writerStuck;
     private volatile boolean writerHung;
@@ -52,6 +53,7 @@ public final class Watchdog implements AutoCloseable {
         memory = new MemoryBudget(machine::limits, nativeBytes);
         background = Executors.newCachedThreadPool(
                 DaemonThreads.named("statement-" + machine.file().getFileName()));
+        wal = new WalGuard(machine.walRestart(), background);
         clock = new ScheduledThreadPoolExecutor(
                 1, DaemonThreads.named("watchdog-" + machine.file().getFileName()));
         RepeatedTask.start(clock, this::check, INTERVAL_MILLIS, INTERVAL_MILLIS);
@@ -68,6 +70,10 @@ public final class Watchdog implements AutoCloseable {
     /** Runs a task after each check, on the watchdog's thread. It must not block. */
     public void afterEachCheck(Runnable task) {
         listeners.add(task);
+    }
+
+    public WalGuard wal() {
+        return wal;
     }
 
     /** The threads for work that may get stuck. They end when they are idle. */
@@ -96,9 +102,14 @@ public final class Watchdog implements AutoCloseable {
 
     private void check() {
         List<StatementWatch> running = new ArrayList<>();
+        List<OpenSnapshot> snapshots = new ArrayList<>();
         for (StatementWatch watch : watches) {
             if (watch.tick(INTERVAL_MILLIS)) {
                 running.add(watch);
+            }
+            OpenSnapshot snapshot = watch.snapshot();
+            if (snapshot != null) {
+                snapshots.add(snapshot);
             }
         }
         reportStuck((int) running.stream().filter(StatementWatch::isStuck).count());
@@ -106,6 +117,7 @@ public final class Watchdog implements AutoCloseable {
         writerStuck = running.stream()
                 .anyMatch(watch -> watch.holdsWriteLock() && watch.stoppedMillis() > MAX_BLOCKING_MILLIS);
         writerHung = running.stream().anyMatch(StatementWatch::isHungWriter);
+        wal.tick(INTERVAL_MILLIS, snapshots);
         listeners.forEach(Runnable::run);
     }
 
@@ -125,5 +137,6 @@ public final class Watchdog implements AutoCloseable {
     @Override
     public void close() {
         clock.shutdownNow();
+        wal.close();
     }
 }

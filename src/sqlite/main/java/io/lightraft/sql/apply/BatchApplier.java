@@ -96,6 +96,10 @@ final class BatchApplier {
         database.readRegistry();
     }
 
+    WriteAheadLog writeAheadLog() {
+        return writeAheadLog;
+    }
+
     /** Sets the waiter to call when the disk is full. Without one, a full disk is a failure. */
     void onFullDisk(DiskSpaceWaiter waiter) {
         diskSpaceWaiter = waiter;

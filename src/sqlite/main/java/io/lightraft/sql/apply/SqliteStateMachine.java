@@ -31,6 +31,7 @@ import io.lightraft.sql.connection.FileUser;
 import io.lightraft.sql.connection.NodeFault;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.connection.WorkMeter;
+import io.lightraft.sql.connection.WalRestart;
 import io.lightraft.sql.connection.WriteAheadLog;
 import io.lightraft.sql.connection.WriteGate;
 import io.lightraft.sql.function.MathFingerprint;
@@ -76,6 +77,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     private final BatchApplier applier;
     private final BackgroundSync backgroundSync;
     private final BackgroundCheckpoint backgroundCheckpoint;
+    private final WalRestart walRestart;
     private final StatementAnalyzer analyzer;
     private final PendingWrites pendingWrites;
     private volatile Runnable onApplied = () -> {};
@@ -96,6 +98,8 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
         backgroundSync = new BackgroundSync(database.file());
         backgroundCheckpoint = new BackgroundCheckpoint(database.handle());
         database.addUser(backgroundCheckpoint);
+        walRestart = new WalRestart(applier.writeAheadLog(), database.file(), database::limits, gate);
+        database.addUser(walRestart);
     }
 
     /**
@@ -213,6 +217,10 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
 
     public PendingWrites pendingWrites() {
         return pendingWrites;
+    }
+
+    public WalRestart walRestart() {
+        return walRestart;
     }
 
     public WriteGate writeGate() {
@@ -498,9 +506,11 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     @Override
     public boolean makeDurable() {
         try {
-            return backgroundSync.finish(SYNC_TIMEOUT)
+            boolean isDurable = backgroundSync.finish(SYNC_TIMEOUT)
                     && backgroundCheckpoint.isIdle()
                     && WriteAheadLog.checkpoint(database.writer());
+            walRestart.checkNoWriteLost();
+            return isDurable;
         } catch (DataAccessException | IOException | SQLException e) {
             if (e.getCause() instanceof SQLException sql && SqlErrors.isDiskFull(sql)) {
                 return false; // the data stays in the write-ahead log, so the Raft log must keep its entries
@@ -515,6 +525,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
         try {
             backgroundSync.close();
             backgroundCheckpoint.finish();
+            walRestart.suspend();
             analyzer.close();
             damage().suspend();
             hashes.suspend();

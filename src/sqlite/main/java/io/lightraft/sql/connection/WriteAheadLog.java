@@ -15,11 +15,14 @@ import java.util.Objects;
  * under steady load. SQLite's automatic checkpoints would then sync the disk within every COMMIT, so they are off. A long
  * log gets a checkpoint that waits for the readers of older snapshots, but only briefly, as writes must continue. For the
  * same reason the file shrinks piece by piece, and not by SQLite's {@code journal_size_limit}.
- * Confined to the apply worker.
+ * If that fails, the log becomes {@linkplain #isOverdue overdue}. Confined to the holder of the {@link WriteGate}.
  */
 public final class WriteAheadLog {
 
     public static final long LONG_BYTES = 32L << 20;
+
+    /** A log that has grown to this size has missed a reset, and readers must make way for the next. */
+    public static final long OVERDUE_BYTES = 48L << 20;
 
     /** Less than this is not worth giving back: the log needs that space again soon. */
     private static final long MIN_DISCARDED_BYTES = 16L << 20;
@@ -45,7 +48,7 @@ public final class WriteAheadLog {
     private static final int CHECKPOINTED = 2;
 
     /** How many frames the log has, and how many of them are in the database file too. */
-    private record Frames(long committed, long checkpointed) {
+    record Frames(long committed, long checkpointed) {
         /** What SQLite itself reports if it can't count them. */
         static final Frames UNKNOWN = new Frames(-1, -1);
 
@@ -59,6 +62,13 @@ public final class WriteAheadLog {
     private long resetAtBytes = LONG_BYTES;
 
     private int batches;
+
+    /** The end of the frames after the last batch, and the most that one batch has added since the last reset. */
+    private long lastEnd;
+
+    private long largestBatchBytes;
+
+    private volatile boolean overdue;
 
     public WriteAheadLog(Path database) {
         log = new File(database + "-wal");
@@ -168,7 +178,12 @@ public final class WriteAheadLog {
     }
 
     private static Frames frames(WriteConnection writer) throws SQLException {
-        Frames counted = writer.cache().firstRow("PRAGMA wal_checkpoint(NOOP)", (database, row) -> {
+        return framesAfter("NOOP", writer);
+    }
+
+    /** Makes a checkpoint in one of SQLite's modes. The frames are unknown if it was busy. */
+    static Frames framesAfter(String mode, WriteConnection writer) throws SQLException {
+        Frames counted = writer.cache().firstRow("PRAGMA wal_checkpoint(" + mode + ")", (database, row) -> {
             boolean isBusy = database.column_int(row, BUSY) != 0;
             return isBusy
                     ? Frames.UNKNOWN
@@ -186,15 +201,50 @@ public final class WriteAheadLog {
         }
     }
 
+    /**
+     * Whether the log goes on growing without a reset. One large write doesn't count, as {@link BackgroundCheckpoint}
+     * deals with that. Thread-safe.
+     */
+    public boolean isOverdue() {
+        return overdue;
+    }
+
+    /** Returns the size of the file. Thread-safe. */
+    public long fileBytes() {
+        return log.length();
+    }
+
+    /** Notes that the next write begins the log anew. */
+    void startsOver() {
+        lastEnd = 0;
+        largestBatchBytes = 0;
+        overdue = false;
+    }
+
+    private void grewTo(long end) {
+        if (end < lastEnd) {
+            startsOver();
+        }
+        largestBatchBytes = Math.max(largestBatchBytes, end - lastEnd);
+        lastEnd = end;
+        overdue = end - largestBatchBytes >= OVERDUE_BYTES;
+    }
+
     /** Called after each batch, outside of transactions. */
     public void afterBatch(WriteConnection writer) throws SQLException {
         long length = log.length();
         if (length <= LONG_BYTES) {
             resetAtBytes = LONG_BYTES;
+            startsOver();
+            lastEnd = length;
             return;
         }
         long keptBytes = keptBytes(writer, length);
-        long end = endOf(frames(writer), writer);
+        Frames frames = frames(writer);
+        long end = endOf(frames, writer);
+        if (frames.areKnown()) {
+            grewTo(end);
+        }
         resetAtBytes = Math.min(resetAtBytes, end + LONG_BYTES);
         if (end < length) {
             shrink(writer, log, Math.max(keptBytes, LONG_BYTES), /* minFreedBytes= */ 1);

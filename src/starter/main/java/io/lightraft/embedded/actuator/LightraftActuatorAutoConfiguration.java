@@ -27,6 +27,7 @@ import io.lightraft.sql.feed.read.ChangeFeed;
 import io.lightraft.sql.transaction.TransactionServer;
 import io.lightraft.sql.watchdog.Watchdog;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.EndpointFilter;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
@@ -107,10 +108,7 @@ public class LightraftActuatorAutoConfiguration extends ActuatorConfiguration {
 
     @Bean
     HealthIndicator lightraftReadersHealthIndicator(EmbeddedNode node) {
-        return new ReadersHealth(() -> {
-            Watchdog watchdog = node.part(Watchdog.class);
-            return watchdog == null ? 0 : watchdog.stuckCount();
-        });
+        return new ReadersHealth(() -> Optional.ofNullable(node.part(Watchdog.class)));
     }
 
     /** Registers the node's metrics, under the names in docs/monitoring.md. */

@@ -1,15 +1,18 @@
 package io.lightraft.server.http.actuator;
 
-import java.util.function.IntSupplier;
+import io.lightraft.sql.watchdog.Watchdog;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 
-/** {@code readers} in /actuator/health. Never DOWN, because the node keeps serving beside a stuck query. */
-public record ReadersHealth(IntSupplier stuckQueries) implements HealthIndicator {
+/** {@code readers} in /actuator/health. Never DOWN, because the node keeps serving beside a stuck or long query. */
+public record ReadersHealth(Supplier<Optional<Watchdog>> watchdog) implements HealthIndicator {
 
     @Override
     public Health health() {
-        int stuck = stuckQueries.getAsInt();
+        Optional<Watchdog> running = watchdog.get();
+        int stuck = running.map(Watchdog::stuckCount).orElse(0);
         Health.Builder health = Health.up().withDetail("stuckQueries", stuck);
         if (stuck > 0) {
             health.withDetail(
@@ -17,6 +20,7 @@ public record ReadersHealth(IntSupplier stuckQueries) implements HealthIndicator
                     "SQLite can't interrupt " + stuck + " of this node's queries, and each uses a core until it ends."
                             + " Restart the node to end them sooner.");
         }
+        running.flatMap(one -> one.wal().alarm()).ifPresent(alarm -> health.withDetail("longRead", alarm));
         return health.build();
     }
 }

@@ -40,6 +40,7 @@ import io.lightraft.sql.transaction.protocol.TransactionTime;
 import io.lightraft.sql.transaction.rewrite.FreeRowFilter;
 import io.lightraft.sql.transaction.rewrite.WriteText;
 import io.lightraft.sql.watchdog.LengthLimit;
+import io.lightraft.sql.watchdog.OpenSnapshot;
 import io.lightraft.sql.watchdog.StatementWatch;
 import io.lightraft.sql.watchdog.StopReason;
 import io.lightraft.sql.watchdog.Watchdog;
@@ -53,6 +54,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ObjLongConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 import org.sqlite.SQLiteErrorCode;
@@ -194,6 +196,11 @@ public final class TransactionConnection {
         }
     }
 
+    /** Names the transaction whose snapshot it reads, until it is rolled back or writes. */
+    public void readsFor(Supplier<String> transaction) {
+        watch.reads(new OpenSnapshot(OpenSnapshot.Kind.TRANSACTION, transaction));
+    }
+
     /** Allows {@link #tryHandOver}. It must have just begun as a writer. */
     void allowHandOver() throws SQLException {
         writer.mark();
@@ -257,6 +264,7 @@ public final class TransactionConnection {
         }
         try {
             writer.execute(UPGRADE);
+            watch.reads(null);
             useCache(PageCache.LARGE);
             writing = true;
             writesSinceNanos = time.nanoTime();
@@ -607,6 +615,7 @@ public final class TransactionConnection {
 
     /** Rolls back the SQLite transaction, if there is one. */
     void rollback() {
+        watch.reads(null);
         try {
             endStatements();
             writer.rollback();

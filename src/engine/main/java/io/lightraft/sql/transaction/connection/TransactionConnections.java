@@ -11,6 +11,7 @@ import io.lightraft.sql.transaction.outcome.EndReason;
 import io.lightraft.sql.transaction.outcome.Ending;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.protocol.TransactionTime;
+import io.lightraft.sql.watchdog.WalGuard;
 import io.lightraft.sql.watchdog.Watchdog;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -55,6 +56,10 @@ public final class TransactionConnections {
         this.time = time;
         this.watchdog = watchdog;
         this.machine = machine;
+    }
+
+    public WalGuard wal() {
+        return watchdog.wal();
     }
 
     public TransactionTime time() {

@@ -366,7 +366,9 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
     }
 
     private ConnectionLease borrowReader() throws SQLException, TransactionEndedException {
-        return lease(leader.connections().beginReading(record().session()));
+        TransactionConnection connection = leader.connections().beginReading(record().session());
+        connection.readsFor(() -> "the transaction " + id + " of " + client + ", " + statement());
+        return lease(connection);
     }
 
     private ConnectionLease lease(TransactionConnection connection) {

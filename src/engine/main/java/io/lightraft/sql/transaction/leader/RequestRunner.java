@@ -29,12 +29,16 @@ import io.lightraft.sql.transaction.protocol.TransactionRequest.Purpose;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.TimeoutScope;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.report.TransactionReport.Mode;
+import io.lightraft.sql.transaction.report.WaitReason;
+import io.lightraft.sql.watchdog.OpenSnapshot;
+import io.lightraft.sql.watchdog.WalGuard;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -236,6 +240,9 @@ public final class RequestRunner {
             TransactionRequest request, RequestStatements statements, RequestDeadline deadline)
             throws SQLException, TransactionLost, TransactionEndedException {
         TransactionRecord record = transaction.record();
+        if (request.sequence() == 1 && !record.locksRows()) {
+            awaitTurnToRead(request);
+        }
         if (request.options().locking() == Locking.RELEASE) {
             return becomeConcurrent();
         } else if (request.options().locking() == Locking.RENEW) {
@@ -283,6 +290,19 @@ public final class RequestRunner {
             writer.lendLockIfDue(Duration.ZERO);
         }
         return reply(Status.OPEN, "", statements.results());
+    }
+
+    /** Keeps a new snapshot from delaying the restart of the write-ahead log. An open one may wait for a nested one. */
+    private void awaitTurnToRead(TransactionRequest first) throws TransactionEndedException {
+        WalGuard wal = leader.connections().wal();
+        boolean mayWait = first.options().purpose() == Purpose.INTERACTIVE
+                && first.options().locking() == Locking.AS_NEEDED
+                && first.options().nesting() == Nesting.NONE;
+        if (mayWait && wal.holdsBack(OpenSnapshot.Kind.TRANSACTION)) {
+            CompletableFuture<Void> turn =
+                    wal.turnOf(OpenSnapshot.Kind.TRANSACTION, first.timeout(), /* endsWork= */ true);
+            transaction.await(WaitReason.LEADER, turn, first.timeout());
+        }
     }
 
     private TransactionReply lockTablesFor(List<Statement> definitions, RequestDeadline deadline)

@@ -2,7 +2,7 @@ package io.lightraft.sql.transaction.report;
 
 /** What a statement waits for. */
 public enum WaitReason {
-    /** For the leader to confirm that it leads, and to apply what is committed. */
+    /** For the leader to confirm that it leads, and to apply what is committed or restart its write-ahead log. */
     LEADER,
     WRITE_LOCK,
     /** For a row, a unique key or a table that another transaction has locked. */
