@@ -93,7 +93,7 @@ class ArchitectureTests {
             entry("sql.guard.Rowids", "renumbers rows in all of SQLite's own tables"),
             entry("sql.apply.ContentHash", "hashes the text of its queries, and backups store that hash"),
             entry("sql.apply.RandomColumnNames", "how its query fails is part of released rules"),
-            entry("sql.Statistics", "joins the schema with sqlite_stat1 in queries that it sends to the cluster"),
+            entry("sql.TableSizes", "joins the schema with sqlite_stat1 in queries that it sends to the cluster"),
             entry("sql.table.StatisticsTables", "names it in the ANALYZE that creates the tables"),
             entry("sql.transaction.statement.ReadOnCopies", "names it in the ANALYZE that loads statistics"),
             entry("server.shell.SchemaCommands", "the rows of its queries are the user's output"),

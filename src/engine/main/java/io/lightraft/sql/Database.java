@@ -100,7 +100,7 @@ public final class Database implements SqlEngine {
                 replicator, readers, commands, new Claims(replicator::leadership, cluster.claims(), System::nanoTime));
         Statistics statistics = new Statistics(this, reads, writes, readers, commands);
         IndexBuilds builds = new IndexBuilds(commands, reads, readers);
-        upkeep = new Upkeep(replicator, readers, commands, builds, statistics);
+        upkeep = new Upkeep(replicator, readers, commands, builds, statistics.automatic());
         router = new StatementRouter(reads, writes, transactions, feed, statistics, builds);
         runner = new PlanRunner(router, reads, checks, drops, log.statementStats());
         descriptions = new Descriptions(this, reads);

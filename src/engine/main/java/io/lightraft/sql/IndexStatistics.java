@@ -35,6 +35,12 @@ record IndexStatistics(@Nullable String index, String stat, List<Sample> samples
         return Sha256.hex(text.toString());
     }
 
+    /** Returns how many entries it claims. */
+    long entries() {
+        long[] own = numbers(stat);
+        return own.length == 0 ? 0 : own[0];
+    }
+
     /** Whether each of its numbers is within a factor of another row's. */
     boolean resembles(IndexStatistics other, int factor) {
         long[] own = numbers(stat);

@@ -7,6 +7,7 @@ import io.lightraft.sql.analysis.StatementAnalyzer;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.apply.PendingWrites;
 import io.lightraft.sql.apply.SqliteStateMachine;
+import io.lightraft.sql.apply.WrittenRows;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
@@ -108,6 +109,10 @@ public final class ReaderPool implements FileUser, AutoCloseable {
 
     long appliedIndex() {
         return machine.appliedIndex();
+    }
+
+    WrittenRows writtenRows() {
+        return machine.writtenRows();
     }
 
     PendingWrites pendingWrites() {

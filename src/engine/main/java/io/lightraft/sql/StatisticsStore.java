@@ -11,6 +11,7 @@ import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.plan.Step;
 import io.lightraft.sql.plan.StepKind;
 import io.lightraft.sql.schema.SchemaCatalog;
+import io.lightraft.sql.text.Token;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * don't count as a client's statements. Thread-safe.
  */
 record StatisticsStore(Reads reads, Writes writes, ReaderPool readers, ClusterCommands commands) {
+
+    private static final int VALUES_PER_DELETE = 500;
 
     /** No table can have this name. */
     private static final String MARK = "sqlite_saved_rowid";
@@ -51,61 +54,68 @@ record StatisticsStore(Reads reads, Writes writes, ReaderPool readers, ClusterCo
 
     /** Replaces the statistics of tables by rows that were measured. */
     void replace(ReadOptions options, Map<String, List<IndexStatistics>> byTable) throws IOException {
-        reload(options);
-        Set<String> receipts = read(options).receipts();
-        for (Map.Entry<String, List<IndexStatistics>> table : byTable.entrySet()) {
-            write(options, replacing(table.getKey(), table.getValue(), receipts));
-        }
-        updateReceipts(options, read(options), List.of());
-        reload(options);
+        store(options, byTable, Map.of());
     }
 
-    /** Adds the samples of rows that have none. The rows stay an operator's. */
-    void addSamples(ReadOptions options, String table, List<IndexStatistics> rows) throws IOException {
-        reload(options);
-        write(
-                options,
-                rows.stream().flatMap(row -> samples(table, row).stream()).toList());
+    /**
+     * Stores all in one write, as each makes every connection read the schema again.
+     *
+     * @param sampled rows whose samples are added to stored ones that have none, and that stay an operator's
+     */
+    void store(
+            ReadOptions options,
+            Map<String, List<IndexStatistics>> replaced,
+            Map<String, List<IndexStatistics>> sampled)
+            throws IOException {
+        StoredStatistics before = read(options);
+        SchemaCatalog catalog = readers.analyzer().schema().catalog();
+        if (catalog.find("sqlite_stat1") == null || catalog.find("sqlite_stat4") == null) {
+            reload(options);
+        }
+        List<Statement> statements = new ArrayList<>();
+        statements.addAll(deleting("sqlite_stat1 WHERE tbl COLLATE NOCASE", replaced.keySet()));
+        statements.addAll(deleting("sqlite_stat4 WHERE tbl COLLATE NOCASE", replaced.keySet()));
+        statements.addAll(removing(before.without(replaced.keySet()).obsoleteReceipts()));
+        replaced.forEach((table, rows) -> statements.addAll(inserting(table, rows, catalog)));
+        sampled.forEach((table, rows) -> rows.forEach(row -> statements.addAll(samples(table, row))));
+        write(options, statements);
         reload(options);
     }
 
     /** Gives a receipt to the rows that SQLite's ANALYZE has written, which are all but the edits from before it. */
     void adopt(ReadOptions options, Collection<String> edits) throws IOException {
         StoredStatistics stored = read(options);
-        updateReceipts(
-                options,
-                stored,
-                stored.edits().stream().filter(row -> !edits.contains(row)).toList());
-    }
-
-    private void updateReceipts(ReadOptions options, StoredStatistics stored, List<String> added) throws IOException {
-        List<Statement> statements = new ArrayList<>();
-        Set<String> obsolete = stored.obsoleteReceipts();
-        if (!obsolete.isEmpty()) {
-            statements.add(statement(
-                    "DELETE FROM sqlite_stat4 WHERE tbl = ? AND instr(?, neq)",
-                    StoredStatistics.RECEIPT,
-                    String.join(" ", obsolete)));
-        }
-        added.forEach(row -> statements.add(receipt(row)));
+        List<Statement> statements = new ArrayList<>(removing(stored.obsoleteReceipts()));
+        stored.edits().stream().filter(row -> !edits.contains(row)).forEach(row -> statements.add(receipt(row)));
         if (!statements.isEmpty()) {
             write(options, statements);
         }
     }
 
-    /** Leaves out what was dropped since it was measured. */
-    private List<Statement> replacing(String table, List<IndexStatistics> rows, Set<String> receipts) {
-        SchemaCatalog catalog = readers.analyzer().schema().catalog();
+    private static List<Statement> removing(Set<String> receipts) {
+        return deleting("sqlite_stat4 WHERE tbl = " + Token.literal(StoredStatistics.RECEIPT) + " AND neq", receipts);
+    }
+
+    /** Each statement scans its table, so it takes many values. */
+    private static List<Statement> deleting(String tableAndColumn, Collection<String> values) {
+        List<String> all = List.copyOf(values);
         List<Statement> statements = new ArrayList<>();
-        statements.add(statement("DELETE FROM sqlite_stat1 WHERE tbl = ? COLLATE NOCASE", table));
-        statements.add(statement("DELETE FROM sqlite_stat4 WHERE tbl = ? COLLATE NOCASE", table));
+        for (int start = 0; start < all.size(); start += VALUES_PER_DELETE) {
+            List<String> some = all.subList(start, Math.min(all.size(), start + VALUES_PER_DELETE));
+            statements.add(statement(
+                    "DELETE FROM " + tableAndColumn + " IN (?" + ", ?".repeat(some.size() - 1) + ")", some.toArray()));
+        }
+        return statements;
+    }
+
+    /** Leaves out what was dropped since it was measured. */
+    private static List<Statement> inserting(String table, List<IndexStatistics> rows, SchemaCatalog catalog) {
+        List<Statement> statements = new ArrayList<>();
         for (IndexStatistics row : rows) {
             if (catalog.find(Objects.requireNonNullElse(row.index(), table)) != null) {
                 statements.add(statement("INSERT INTO sqlite_stat1 VALUES(?, ?, ?)", table, row.index(), row.stat()));
                 statements.addAll(samples(table, row));
-                if (!receipts.contains(row.fingerprint(table))) {
-                    statements.add(receipt(row.fingerprint(table)));
-                }
+                statements.add(receipt(row.fingerprint(table)));
             }
         }
         return statements;

@@ -3,8 +3,8 @@ package io.lightraft.sql;
 import io.lightraft.sql.IndexStatistics.Sample;
 import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.schema.SchemaReader;
+import io.lightraft.sql.table.StatisticsTables;
 import io.lightraft.sql.text.AsciiCase;
-import io.lightraft.sql.text.SqlText;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -23,12 +23,14 @@ import java.util.stream.Collectors;
  *
  * @param tables by their names in lower case
  */
-record StoredStatistics(Map<String, List<IndexStatistics>> tables, Set<String> receipts) {
+public record StoredStatistics(Map<String, List<IndexStatistics>> tables, Set<String> receipts) {
 
     /** The {@code tbl} of a receipt. Its {@code neq} is the fingerprint. */
-    static final String RECEIPT = SqlText.RESERVED_PREFIX + "_measured";
+    static final String RECEIPT = StatisticsTables.RECEIPT;
 
-    static StoredStatistics read(Connection reader) throws SQLException {
+    static final StoredStatistics NONE = new StoredStatistics(Map.of(), Set.of());
+
+    public static StoredStatistics read(Connection reader) throws SQLException {
         SchemaReader schema = SchemaReader.of(reader);
         Map<List<String>, List<Sample>> samples = new HashMap<>();
         Set<String> receipts = new HashSet<>();
@@ -66,8 +68,20 @@ record StoredStatistics(Map<String, List<IndexStatistics>> tables, Set<String> r
         return tables.getOrDefault(AsciiCase.lower(table), List.of());
     }
 
+    /** Returns what is left when the rows of some tables are deleted. */
+    StoredStatistics without(Set<String> names) {
+        Map<String, List<IndexStatistics>> others = new HashMap<>(tables);
+        names.forEach(name -> others.remove(AsciiCase.lower(name)));
+        return new StoredStatistics(others, receipts);
+    }
+
     boolean isEdited(String table) {
         return of(table).stream().anyMatch(row -> !receipts.contains(row.fingerprint(table)));
+    }
+
+    /** Returns the tables whose statistics count as an operator's, in lower case and in order. */
+    public List<String> editedTables() {
+        return tables.keySet().stream().filter(this::isEdited).sorted().toList();
     }
 
     /** Returns the fingerprints of the rows that have no receipt. */

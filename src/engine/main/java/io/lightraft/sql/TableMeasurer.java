@@ -58,6 +58,25 @@ record TableMeasurer(ReaderPool readers, RequestContext call) {
         return all;
     }
 
+    /** Like {@link #measure}, but it doesn't believe that a table or an index stays small; see {@link SmallTables}. */
+    List<IndexStatistics> estimate(SchemaObject table, long rows) throws IOException {
+        List<IndexDefinition> indexes = read(reader -> {
+            SchemaReader schema = SchemaReader.of(reader);
+            List<IndexDefinition> finished = new ArrayList<>();
+            for (IndexDefinition index : schema.indexes(table.name())) {
+                if (!isPartOfBuild(schema.find(index.name()))) {
+                    finished.add(index);
+                }
+            }
+            return finished;
+        });
+        if (rows >= SmallTables.MEASURED_ROWS) {
+            return SmallTables.corrected(measure(table), indexes);
+        }
+        boolean hasRowid = read(reader -> SchemaReader.of(reader).table(table).hasRowid());
+        return SmallTables.assumed(table.name(), rows, indexes, hasRowid);
+    }
+
     /** The end of the reader's snapshot also removes its temporary tables. */
     private <T> T read(Query<T> query) throws IOException {
         Deadline wait = Deadline.in(call.options().timeout());

@@ -42,7 +42,7 @@ public final class Upkeep {
     private final ReaderPool readers;
     private final ClusterCommands commands;
     private final IndexBuilds builds;
-    private final Statistics statistics;
+    private final AutomaticStatistics statistics;
     private volatile @Nullable ScheduledExecutorService thread;
 
     /** The builds of the last round: each index's name, with its helpers and itself. Each step changes a definition. */
@@ -55,7 +55,7 @@ public final class Upkeep {
             ReaderPool readers,
             ClusterCommands commands,
             IndexBuilds builds,
-            Statistics statistics) {
+            AutomaticStatistics statistics) {
         this.replicator = replicator;
         this.readers = readers;
         this.commands = commands;
@@ -126,7 +126,7 @@ public final class Upkeep {
     void updateStatistics() throws IOException {
         long began = System.nanoTime();
         try {
-            statistics.updateInBackground();
+            statistics.update();
         } finally {
             Duration rest = Duration.ofNanos(System.nanoTime() - began).multipliedBy(REST_FACTOR);
             statisticsDue = Deadline.in(rest.compareTo(MIN_STATISTICS_INTERVAL) > 0 ? rest : MIN_STATISTICS_INTERVAL);

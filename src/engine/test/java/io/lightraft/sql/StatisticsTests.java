@@ -166,7 +166,7 @@ class StatisticsTests {
 
         run("INSERT INTO empty VALUES(1), (2)");
         node.database.upkeep().updateStatistics();
-        assertThat(statistics()).contains("sqlite_autoindex_empty_1: 2 1");
+        assertThat(statistics()).contains("sqlite_autoindex_empty_1: 100 1");
     }
 
     private static final String POLL =
@@ -249,7 +249,7 @@ class StatisticsTests {
 
         node.database.upkeep().updateStatistics();
 
-        assertThat(run(OF_TASKS)).contains("[of_state: 20 10]");
+        assertThat(run(OF_TASKS)).contains("[of_state: 100 2]");
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.lightraft.load;
 
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.Session;
+import io.lightraft.sql.StoredStatistics;
 import io.lightraft.sql.apply.DatabaseCopies;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.Settings;
@@ -15,6 +16,7 @@ import io.lightraft.sql.function.LongTextFunctions;
 import io.lightraft.sql.function.NodeFunctions;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
+import io.lightraft.sql.table.StatisticsTables;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlText;
 import java.io.IOException;
@@ -72,6 +74,7 @@ final class ForeignDatabase {
                 new SchemaRepair(connection, jdbc, notes).run();
             }
             DatabaseCopies.removeInternalTables(file);
+            adoptStatistics();
             if (!isFromScript) {
                 new IntegrityCheck(this::openWithFunctions, notes).run();
             }
@@ -85,6 +88,20 @@ final class ForeignDatabase {
         } finally {
             session.setCanceller(null);
             closeFunctions();
+        }
+    }
+
+    private void adoptStatistics() throws SQLException {
+        try (SQLiteConnection connection = openWithFunctions()) {
+            StatisticsTables.importReceipts(connection);
+            List<String> tables = StoredStatistics.read(connection).editedTables().stream()
+                    .filter(table -> !table.startsWith(SqlText.RESERVED_PREFIX))
+                    .toList();
+            if (!tables.isEmpty()) {
+                notes.add(
+                        "the statistics of " + tables.get(0) + (tables.size() > 1 ? " and other tables" : "")
+                                + " are not updated automatically, as they may be set by hand. If they are not, run ANALYZE once");
+            }
         }
     }
 

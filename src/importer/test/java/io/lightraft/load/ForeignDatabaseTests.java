@@ -42,6 +42,28 @@ class ForeignDatabaseTests extends ForeignDatabaseTestSupport {
     }
 
     @Test
+    void statisticsOfAnotherProgramComeWithAdviceToRunAnalyze() throws Exception {
+        assertCanBeUsed(file("CREATE INDEX i ON t(b)", "ANALYZE"), "run ANALYZE once");
+    }
+
+    @Test
+    void aBackupRemembersWhichStatisticsWereMeasured() throws Exception {
+        assertCanBeUsed(file("CREATE INDEX i ON t(b)", "CREATE TABLE tuned(a UNIQUE)", "INSERT INTO tuned VALUES(1)"));
+        sql.run("INSERT INTO t VALUES(1, 'x')");
+        sql.run("ANALYZE");
+        Path measured = directory.resolve("measured.sqlite");
+        node.machine.exportTo(measured);
+        sql.run("UPDATE sqlite_stat1 SET stat = '5000 1' WHERE tbl = 'tuned'");
+        Path edited = directory.resolve("edited.sqlite");
+        node.machine.exportTo(edited);
+
+        assertThat(load(measured)).isEmpty();
+        assertThat(sql.rows("SELECT DISTINCT tbl FROM sqlite_stat4 ORDER BY 1"))
+                .containsExactly(List.of("t"), List.of("tuned"));
+        assertThat(load(edited)).singleElement().asString().contains("the statistics of tuned are");
+    }
+
+    @Test
     void whatOnlyTheApplicationHadIsNamed() throws Exception {
         assertCanBeUsed(
                 file(

@@ -74,6 +74,7 @@ public final class CommandExecutor implements AutoCloseable {
     private final SchemaOverlays overlays;
     private final PrivateSchema privateSchema;
     private final RowApplier rows;
+    private @Nullable WrittenRows written;
     private boolean changedSchema;
     private boolean ranSetting;
     /** Whether the command has switched foreign keys off, which SQLite itself ignores within a transaction. */
@@ -102,6 +103,21 @@ public final class CommandExecutor implements AutoCloseable {
         overlays = new SchemaOverlays(writer, counts, feed);
         privateSchema = new PrivateSchema(writer, runner.currentSchema(), statements -> counts.hide(statements::close));
         rows = new RowApplier(writer, privateSchema, feed, rules, applies);
+    }
+
+    /** Counts the rows that it writes from now on. */
+    void countIn(WrittenRows counter) {
+        written = counter;
+    }
+
+    /** Counts the rows of a statement, given {@link #totalChanges} before it. */
+    private void countRows(SqlHead head, long before) throws SQLException {
+        String table = head.table();
+        if (written != null && table != null && head.countsRows()) {
+            long all = Math.max(0, totalChanges() - before);
+            long own = Math.min(all, counts.rowsAffected());
+            written.add(table, own, all - own);
+        }
     }
 
     public PrivateSchema privateSchema() {
@@ -196,12 +212,14 @@ public final class CommandExecutor implements AutoCloseable {
             }
             Call call = new Call(statement, text, moment, i, shortcuts);
             StatementResult result;
+            long changesBefore = totalChanges();
             long startNanos = System.nanoTime();
             try {
                 result = atomic ? runInAtomicCommand(call) : run(call);
             } finally {
                 timer.accept(i, System.nanoTime() - startNanos);
             }
+            countRows(text.head(), changesBefore);
             results.add(result);
             if (result instanceof StatementResult.Failed failed) {
                 if (atomic) {
@@ -367,7 +385,14 @@ public final class CommandExecutor implements AutoCloseable {
     public StatementResult apply(RowChanges changes, RowApplier.Checks checks)
             throws RowApplier.Mismatch, SQLException {
         Counts before = counts.current();
+        long changesBefore = totalChanges();
         rows.apply(changes, checks);
+        if (written != null) {
+            long changed = Math.max(0, totalChanges() - changesBefore);
+            for (String table : changes.tables()) {
+                written.add(table, changed, 0);
+            }
+        }
         continueFrom(before.after(changes.answer()));
         return changes.answer();
     }
@@ -405,8 +430,12 @@ public final class CommandExecutor implements AutoCloseable {
 
     private StatementResult run(RecordedStatement recorded, Shortcuts shortcuts) throws TransactionLost, SQLException {
         if (recorded.rows().isEmpty()) {
-            prepareSchema(writer.cache().get(recorded.statement().sql()));
-            return runStatement(recorded, shortcuts);
+            CachedStatement text = writer.cache().get(recorded.statement().sql());
+            prepareSchema(text);
+            long changesBefore = totalChanges();
+            StatementResult result = runStatement(recorded, shortcuts);
+            countRows(text.head(), changesBefore);
+            return result;
         }
         runner.useClockOf(recorded.moment());
         try {

@@ -12,6 +12,7 @@ import io.lightraft.sql.schema.SchemaEditor;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.table.InternalTables;
+import io.lightraft.sql.table.StatisticsTables;
 import io.lightraft.sql.text.Token;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -181,7 +182,8 @@ public final class DatabaseCopies {
             for (SchemaObject table : SchemaReader.of(connection).ownTables()) {
                 jdbc.execute("DROP TABLE " + Token.quoted(table.name()));
             }
-            if (SchemaReader.of(connection).contains("sqlite_stat4")) { // it has the receipts of statistics
+            StatisticsTables.exportReceipts(connection);
+            if (SchemaReader.of(connection).contains("sqlite_stat4")) {
                 jdbc.execute("DELETE FROM sqlite_stat4 WHERE tbl GLOB '_lightraft_*'");
             }
         } catch (SQLException | DataAccessException e) {

@@ -63,6 +63,7 @@ final class OpenDatabase {
     private volatile int rulesVersion;
     private volatile Map<String, String> registry = Map.of();
     private volatile WriteConnection writer;
+    private final WrittenRows writtenRows = new WrittenRows();
     private volatile ObjLongConsumer<String> onRowWritten = (table, rowid) -> {};
     private volatile Predicate<String> needsRows = table -> false;
     private CommandExecutor executor;
@@ -117,6 +118,7 @@ final class OpenDatabase {
         limits = InternalTables.readLimits(writer.jdbc());
         writer.use(limits);
         executor = new CommandExecutor(writer, true, functions);
+        executor.countIn(writtenRows);
         writer.onRowWritten((table, rowid) -> onRowWritten.accept(table, rowid));
         writer.requireRowsOf(table -> needsRows.test(table));
         keys = new IdempotencyStore(writer);
@@ -283,6 +285,10 @@ final class OpenDatabase {
     void onRowWritten(Predicate<String> tables, ObjLongConsumer<String> listener) {
         needsRows = tables;
         onRowWritten = listener;
+    }
+
+    WrittenRows writtenRows() {
+        return writtenRows;
     }
 
     Lock openingLock() {

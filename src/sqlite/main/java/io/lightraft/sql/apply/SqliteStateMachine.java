@@ -91,6 +91,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
         pendingWrites = new PendingWrites(analyzer, gate::generation);
         database.addUser(gate); // first, so that the others resume in the new file's generation
         database.addUser(analyzer);
+        database.addUser(database.writtenRows());
         database.addUser(hashes);
         database.addUser(hashes.damage());
         new File(database.file() + ".prebuilt").delete(); // an earlier release may have left this scratch file
@@ -217,6 +218,10 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
 
     public PendingWrites pendingWrites() {
         return pendingWrites;
+    }
+
+    public WrittenRows writtenRows() {
+        return database.writtenRows();
     }
 
     public WalRestart walRestart() {

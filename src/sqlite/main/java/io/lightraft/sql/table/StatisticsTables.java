@@ -4,6 +4,7 @@ import io.lightraft.sql.command.Command;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.schema.SchemaReader;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 
@@ -12,7 +13,29 @@ public final class StatisticsTables {
 
     private static final List<String> TABLES = List.of("sqlite_stat1", "sqlite_stat4");
 
+    /** The {@code tbl} of the rows of {@code sqlite_stat4} that mark statistics as measured. Clients don't see them. */
+    public static final String RECEIPT = "_lightraft_measured";
+
+    /** The same in a file for users, which has none of Lightraft's names. No table can have it, so SQLite skips it. */
+    private static final String EXPORTED_RECEIPT = "sqlite_measured";
+
     private StatisticsTables() {}
+
+    /** Keeps the receipts in a copy for users, so that the statistics are still updated once it is loaded. */
+    public static void exportReceipts(Connection copy) throws SQLException {
+        renameReceipts(copy, RECEIPT, EXPORTED_RECEIPT);
+    }
+
+    public static void importReceipts(Connection loaded) throws SQLException {
+        renameReceipts(loaded, EXPORTED_RECEIPT, RECEIPT);
+    }
+
+    private static void renameReceipts(Connection connection, String from, String to) throws SQLException {
+        if (SchemaReader.of(connection).contains("sqlite_stat4")) {
+            SqliteConnections.execute(
+                    connection, "UPDATE sqlite_stat4 SET tbl = '" + to + "' WHERE tbl = '" + from + "'");
+        }
+    }
 
     /** Replaces a table's statistics, except for what was dropped since they were measured. */
     public static void replace(WriteConnection writer, Command.SetStatistics statistics) throws SQLException {

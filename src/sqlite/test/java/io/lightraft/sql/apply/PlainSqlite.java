@@ -227,7 +227,9 @@ public final class PlainSqlite implements AutoCloseable {
             for (String table : tables) {
                 content.append(table).append('\n');
                 // ANALYZE counts the rows of Lightraft's own tables as well.
-                String which = table.startsWith("sqlite_stat") ? " WHERE tbl NOT GLOB '_lightraft*'" : "";
+                String which = table.startsWith("sqlite_stat")
+                        ? " WHERE tbl NOT GLOB '_lightraft*' AND tbl != 'sqlite_measured'"
+                        : "";
                 String columns = table.equals("made") ? "v, r" : "*";
                 String quoted = '"' + table.replace("\"", "\"\"") + '"';
                 rows(plain, "SELECT " + columns + " FROM " + quoted + which, content);
