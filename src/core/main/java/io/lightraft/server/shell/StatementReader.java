@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Splits the input of a shell session into statements and dot commands, and passes each on as soon as its last byte
@@ -93,6 +94,19 @@ public final class StatementReader implements AutoCloseable {
     private int first = -1;
     private boolean encodingKnown;
 
+    /** How the lines end, going by the first. Later ones in an LF script may have a CR that ends nothing. */
+    private enum LineEnding {
+        UNKNOWN,
+        /** A CR was the last byte that has arrived, and waits for the next. */
+        CR_OR_CRLF,
+        /** With or without a CR before it. */
+        LF,
+        CR
+    }
+
+    private LineEnding lineEnding = LineEnding.UNKNOWN;
+    private boolean followsCr;
+
     /**
      * Creates the reader of a session.
      *
@@ -113,10 +127,34 @@ public final class StatementReader implements AutoCloseable {
             if (!encodingKnown) {
                 checkEncoding(b);
             }
-            take(b);
+            if (lineEnding == LineEnding.CR_OR_CRLF) {
+                lineEnding = hasLf(bytes, i, count) ? LineEnding.LF : LineEnding.CR;
+                takeWithLineEnding('\r');
+            } else if (lineEnding == LineEnding.UNKNOWN && (b == '\n' || isCrOutsideQuotes(b))) {
+                lineEnding = hasLf(bytes, i, count) ? LineEnding.LF : LineEnding.CR_OR_CRLF;
+            }
+            if (lineEnding != LineEnding.CR_OR_CRLF) {
+                takeWithLineEnding(b);
+            }
             if (length == 0 && receiver.isOver()) {
                 return;
             }
+        }
+    }
+
+    private static boolean hasLf(byte[] bytes, int from, int to) {
+        return IntStream.range(from, to).anyMatch(i -> bytes[i] == '\n');
+    }
+
+    private boolean isCrOutsideQuotes(int b) {
+        return b == '\r' && !scanner.isWithinQuotes();
+    }
+
+    private void takeWithLineEnding(int b) throws IOException {
+        boolean endsSameLine = followsCr && b == '\n';
+        followsCr = lineEnding == LineEnding.CR && isCrOutsideQuotes(b);
+        if (!endsSameLine) {
+            take(followsCr ? '\n' : b);
         }
     }
 

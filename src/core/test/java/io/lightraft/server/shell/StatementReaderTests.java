@@ -68,6 +68,24 @@ class StatementReaderTests {
     }
 
     @ParameterizedTest
+    @ValueSource(ints = {1, 2, 11, 1000})
+    void aScriptMeansTheSameWithEveryLineEnding(int together) throws IOException {
+        String script = "-- comment\nSELECT 1; -- more\n.tables\n/* a\nb */\n# note\nSELECT\n2;\n\nquit\n";
+        List<String> expected = cut(script, together);
+
+        assertThat(expected).contains("2 SELECT 1", "3 .tables", "7 SELECT\n2");
+        assertThat(cut(script.replace("\n", "\r"), together)).isEqualTo(expected);
+        assertThat(cut(script.replace("\n", "\r\n"), together)).isEqualTo(expected);
+    }
+
+    @Test
+    void aCrEndsNoLineWithinQuotesOrInAScriptWithLf() throws IOException {
+        assertThat(cut("--\rSELECT 'a\rb';", 1000)).contains("2 SELECT 'a\rb'");
+        assertThat(cut("-- a\rDROP TABLE t;\nSELECT 1; -- b\rDROP TABLE t;", 1000))
+                .containsExactly("=", "2 SELECT 1");
+    }
+
+    @ParameterizedTest
     @ValueSource(ints = {1, 2, 7, 1000})
     void howTheBytesArriveMakesNoDifference(int together) throws IOException {
         assertThat(cut("""

@@ -139,6 +139,11 @@ public final class StatementScanner {
         return begun || place == Place.DASH || place == Place.SLASH;
     }
 
+    /** Whether a string or a quoted name is still open. */
+    public boolean isWithinQuotes() {
+        return place == Place.QUOTES;
+    }
+
     /** Whether a block comment is still open. */
     public boolean isWithinComment() {
         return place == Place.BLOCK_COMMENT || place == Place.STAR_IN_COMMENT;
