@@ -5,6 +5,7 @@ import io.lightraft.app.config.ClusterConfig;
 import io.lightraft.app.config.ConfigFile;
 import io.lightraft.backup.restore.RestoreProgress;
 import io.lightraft.backup.store.api.PlaceSettings;
+import io.lightraft.cli.command.ProgressLine;
 import io.lightraft.cli.command.Subcommand;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +45,7 @@ abstract class ArchiveCommand extends Subcommand {
     private boolean virtualHosted;
 
     private long shownNanos = System.nanoTime();
-    private boolean isLineOpen;
+    private @Nullable ProgressLine line;
 
     /** Returns the given location, or the one in {@code lightraft.toml} if it is null, with the options applied. */
     PlaceSettings place(@Nullable String location) {
@@ -78,22 +79,23 @@ abstract class ArchiveCommand extends Subcommand {
         return super.describe(failure);
     }
 
-    /** Returns a listener that prints the progress once a second, overwriting the same line. */
+    /** Returns a listener that prints the progress at most once a second. */
     RestoreProgress progress() {
         return (what, done, total) -> {
             if (System.nanoTime() - shownNanos > BETWEEN_LINES_NANOS) {
                 shownNanos = System.nanoTime();
-                errors.print("\r" + text(what, done, total) + "   "); // the spaces cover a longer line
-                isLineOpen = true;
+                if (line == null) {
+                    line = new ProgressLine(errors);
+                }
+                line.show(text(what, done, total));
             }
         };
     }
 
     /** Ends the progress line. Call this before printing anything else. */
     void endLine() {
-        if (isLineOpen) {
-            errors.println();
-            isLineOpen = false;
+        if (line != null) {
+            line.close();
         }
     }
 

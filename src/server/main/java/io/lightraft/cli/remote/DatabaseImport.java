@@ -1,5 +1,6 @@
 package io.lightraft.cli.remote;
 
+import io.lightraft.cli.command.ProgressLine;
 import io.lightraft.load.source.Baseline;
 import io.lightraft.load.source.CopyOptions;
 import io.lightraft.load.source.DatabaseCopy;

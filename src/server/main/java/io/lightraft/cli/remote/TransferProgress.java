@@ -1,5 +1,6 @@
 package io.lightraft.cli.remote;
 
+import io.lightraft.cli.command.ProgressLine;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,7 +13,7 @@ final class TransferProgress extends FilterInputStream {
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final long bytes;
-    private final PrintStream out;
+    private final ProgressLine line;
     private long soFar;
     private boolean complete;
     private long nextNanoTime = System.nanoTime() + INTERVAL_NANOS;
@@ -24,7 +25,7 @@ final class TransferProgress extends FilterInputStream {
     TransferProgress(InputStream in, long bytes, PrintStream out) {
         super(in);
         this.bytes = bytes;
-        this.out = out;
+        line = new ProgressLine(out);
     }
 
     /** Whether the stream has been read to its end. */
@@ -54,11 +55,12 @@ final class TransferProgress extends FilterInputStream {
         soFar += Math.max(0, more);
         complete = more < 0 || soFar == bytes;
         if (!complete && System.nanoTime() - nextNanoTime > 0) {
-            out.print(report());
+            line.show(report());
             shown = true;
             delayNextReport();
         } else if (complete && shown) {
-            out.print(report() + "\n");
+            line.show(report());
+            line.close();
             shown = false;
         }
     }
@@ -69,6 +71,6 @@ final class TransferProgress extends FilterInputStream {
 
     private String report() {
         String total = bytes < 0 ? "" : " of " + (bytes >> 20);
-        return "\r" + (soFar >> 20) + total + " MiB";
+        return (soFar >> 20) + total + " MiB";
     }
 }
