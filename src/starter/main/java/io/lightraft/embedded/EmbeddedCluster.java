@@ -5,7 +5,6 @@ import io.lightraft.app.config.BackupConfig;
 import io.lightraft.app.config.ClusterConfig;
 import io.lightraft.app.config.DriverConfig;
 import io.lightraft.app.config.HttpConfig;
-import io.lightraft.app.config.Limits;
 import io.lightraft.app.config.NodeConfig;
 import io.lightraft.app.config.RaftTimings;
 import io.lightraft.app.config.SecurityConfig;
@@ -73,7 +72,7 @@ record EmbeddedCluster(ClusterConfig config, NodeConfig own, Set<Port> ports) {
                 null,
                 DriverConfig.embeddedIn(properties.directory()),
                 alone ? ALONE : RaftTimings.DEFAULT,
-                limits(properties.limits()),
+                EmbeddedLimits.of(properties.limits()),
                 http(properties.http()),
                 security(properties),
                 backup(properties.backup()));
@@ -122,26 +121,6 @@ record EmbeddedCluster(ClusterConfig config, NodeConfig own, Set<Port> ports) {
         return new HttpConfig(given.allowedOrigins(), given.allowedHosts());
     }
 
-    private static Limits limits(LightraftProperties.@Nullable Limits given) {
-        Limits usual = Limits.DEFAULT;
-        if (given == null) {
-            return usual;
-        }
-        return usual.withTransactionTimes(
-                millis("transaction-idle-ms", given.transactionIdleMs(), usual.transactionIdleMs()),
-                millis(
-                        "transaction-idle-contended-ms",
-                        given.transactionIdleContendedMs(),
-                        usual.transactionIdleContendedMs()),
-                millis("transaction-ms", given.transactionMs(), usual.transactionMs()));
-    }
-
-    private static int millis(String name, @Nullable Integer given, int usual) {
-        int millis = given == null ? usual : given;
-        checkRange("lightraft.limits." + name, millis, 1, Integer.MAX_VALUE);
-        return millis;
-    }
-
     private static @Nullable BackupConfig backup(LightraftProperties.@Nullable Backup backup) {
         if (backup == null) {
             return null;
@@ -173,7 +152,7 @@ record EmbeddedCluster(ClusterConfig config, NodeConfig own, Set<Port> ports) {
         return config;
     }
 
-    private static void checkRange(String name, int value, int min, int max) {
+    static void checkRange(String name, long value, int min, int max) {
         if (value < min || value > max) {
             throw new StartupException(name + " is " + value + ", but must be between " + min + " and " + max);
         }

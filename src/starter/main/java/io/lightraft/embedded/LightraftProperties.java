@@ -29,7 +29,7 @@ import org.springframework.util.unit.DataSize;
  *     on the previous release can't read the data
  * @param jdbc properties of the driver, such as {@code level}
  * @param backup the continuous backup; null for none
- * @param limits how long transactions may take; null for the defaults
+ * @param limits how long and how large statements and transactions may be; null for the defaults
  * @param console whether the http port also serves the web console and {@code /admin}
  * @param http the names under which browsers reach the http port; null if there is no proxy
  */
@@ -67,17 +67,68 @@ public record LightraftProperties(
     }
 
     /**
-     * The {@code lightraft.limits.*} properties, in milliseconds. They match keys of {@code [limits]} in {@code
+     * The {@code lightraft.limits.*} properties. They match keys of {@code [limits]} in {@code
      * lightraft.toml}, which error messages name. Null stands for the default.
      *
      * @param transactionIdleMs the longest pause between two statements of a transaction
      * @param transactionIdleContendedMs the same while it holds the write lock and others wait for that
      * @param transactionMs how long a transaction may be open
+     * @param workMs how long a statement may run
+     * @param timeoutMs how long a statement over nc waits for other writers or nodes
+     * @param slowStatementMs when a statement counts as slow; 0 for never
+     * @param transactionBytes the size of a transaction's statements with their values
+     * @param requestBytes the longest request body on the http port
+     * @param lineBytes the longest statement over nc
+     * @param sessions the most nc sessions at once
+     * @param statementBytes the longest statement, for a new database
+     * @param valueBytes the longest text, blob or row, for a new database
+     * @param returnedBytes the largest result of a write, for a new database
+     * @param steps the most instructions of a light write, for a new database
+     * @param keyLifetimeMs how long an idempotency key lasts, for a new database
      */
     public record Limits(
             @Nullable Integer transactionIdleMs,
             @Nullable Integer transactionIdleContendedMs,
-            @Nullable Integer transactionMs) {}
+            @Nullable Integer transactionMs,
+            @Nullable Integer workMs,
+            @Nullable Integer timeoutMs,
+            @Nullable Integer slowStatementMs,
+            @Nullable DataSize transactionBytes,
+            @Nullable DataSize requestBytes,
+            @Nullable DataSize lineBytes,
+            @Nullable Integer sessions,
+            @Nullable DataSize statementBytes,
+            @Nullable DataSize valueBytes,
+            @Nullable DataSize returnedBytes,
+            @Nullable Integer steps,
+            @Nullable Integer keyLifetimeMs) {
+
+        @ConstructorBinding
+        public Limits {}
+
+        /** Creates limits on the times of transactions, with the defaults for all others. */
+        public Limits(
+                @Nullable Integer transactionIdleMs,
+                @Nullable Integer transactionIdleContendedMs,
+                @Nullable Integer transactionMs) {
+            this(
+                    transactionIdleMs,
+                    transactionIdleContendedMs,
+                    transactionMs,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null);
+        }
+    }
 
     /**
      * The {@code lightraft.backup.*} properties. They match the keys of {@code [backup]} in {@code lightraft.toml}.

@@ -8,6 +8,7 @@ import io.lightraft.app.config.BackupConfig;
 import io.lightraft.app.config.Limits;
 import io.lightraft.app.config.StartupException;
 import java.io.IOException;
+import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -132,6 +133,31 @@ class LightraftPropertiesTests {
         assertRefused(
                 "lightraft.limits.transaction-idle-contended-ms is 0",
                 Map.of("lightraft.limits.transaction-idle-contended-ms", "0"));
+    }
+
+    @Test
+    void everyLimitOfTheServerIsAProperty() throws ReflectiveOperationException {
+        for (RecordComponent limit : Limits.class.getRecordComponents()) {
+            Limits set = cluster(Map.of("lightraft.limits." + limit.getName(), "123456"))
+                    .config()
+                    .limits();
+            for (RecordComponent other : Limits.class.getRecordComponents()) {
+                assertThat(other.getAccessor().invoke(set))
+                        .as("%s after setting %s", other.getName(), limit.getName())
+                        .isEqualTo(
+                                other.getName().equals(limit.getName())
+                                        ? 123456
+                                        : other.getAccessor().invoke(Limits.DEFAULT));
+            }
+        }
+        assertThat(cluster(Map.of("lightraft.limits.transaction-bytes", "512MB"))
+                        .config()
+                        .limits()
+                        .transactionBytes())
+                .isEqualTo(512 << 20);
+        assertRefused(
+                "lightraft.limits.transaction-bytes is 8589934592",
+                Map.of("lightraft.limits.transaction-bytes", "8GB"));
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.lightraft.app.config;
 
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.transaction.TransactionLimits;
+import java.util.Arrays;
 
 /**
  * The {@code [limits]} block: how long and how heavy statements and requests may be.
@@ -60,23 +61,13 @@ public record Limits(
         return new ClusterLimits(steps, returnedBytes, statementBytes, valueBytes, keyLifetimeMs, foreignKeys);
     }
 
-    public Limits withTransactionTimes(int idleMs, int idleContendedMs, int totalMs) {
-        return new Limits(
-                lineBytes,
-                statementBytes,
-                requestBytes,
-                sessions,
-                valueBytes,
-                returnedBytes,
-                steps,
-                keyLifetimeMs,
-                timeoutMs,
-                slowStatementMs,
-                idleMs,
-                idleContendedMs,
-                totalMs,
-                workMs,
-                transactionBytes);
+    /** Returns the values that a key of this block may have. */
+    public static Range rangeOf(String key) {
+        return Arrays.stream(Limits.class.getRecordComponents())
+                .filter(component -> component.getName().equals(key))
+                .map(component -> component.getAnnotation(Range.class))
+                .findAny()
+                .orElseThrow();
     }
 
     public TransactionLimits transactions() {
