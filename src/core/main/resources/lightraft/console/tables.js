@@ -11,6 +11,9 @@ const quoted = name => `"${name.replaceAll('"', '""')}"`
 const told = value => `substr(typeof(${value}), 1, 1) || CASE typeof(${value})
   WHEN 'blob' THEN length(${value}) || ' ' || hex(substr(${value}, 1, ${SHORT_BYTES}))
   WHEN 'text' THEN substr(${value}, 1, ${LONGEST + 1}) ELSE ${value} END`
+/** The driver and Hibernate keep a sequence in a table with these columns, or only the first. */
+const SEQUENCE_COLUMNS = ['next_val', 'increment_by', 'start_with', 'max_value', 'is_owned']
+const isSequence = ({ columns }) => columns[0]?.name === SEQUENCE_COLUMNS[0] && columns.every(column => SEQUENCE_COLUMNS.includes(column.name))
 const link = name => `#tables/${encodeURIComponent(name)}`
 
 export default function tables(root) {
@@ -20,7 +23,7 @@ export default function tables(root) {
   const side = h('nav.side', { 'aria-label': 'Tables' }, filter, names, importer())
   const detail = h('div.detail')
   root.append(side, detail)
-  let schema = { tables: [], keys: [], indexes: [] }
+  let schema = { tables: [], sequences: [], keys: [], indexes: [] }
   let current
 
   async function load() {
@@ -34,8 +37,10 @@ export default function tables(root) {
         FROM sqlite_schema m, pragma_index_list(m.name) i WHERE m.type = 'table'`)
     // SQLite finds a table in any case of its letters.
     const known = new Map(objects.map(table => [table.name.toLowerCase(), table.name]))
+    const all = objects.map(table => ({ ...table, columns: columns.filter(column => column.table === table.name) }))
     schema = {
-      tables: objects.map(table => ({ ...table, columns: columns.filter(column => column.table === table.name) })),
+      tables: all.filter(table => !isSequence(table)),
+      sequences: all.filter(isSequence).map(sequence => sequence.name),
       keys: keys.map(key => ({ ...key, target: known.get(key.target.toLowerCase()) ?? key.target, missing: !known.has(key.target.toLowerCase()) })),
       indexes
     }
@@ -59,7 +64,8 @@ export default function tables(root) {
           : may('write') ? 'The SQL editor has an example to start from.' : 'Creating a table requires the role write.'),
         may('write') && !isDown() && [h('a.button', { href: '#sql' }, 'Create a table'), ' ', importer()]))
     } else if (!table) {
-      detail.replaceChildren(h('div.card', null, h('h1', null, counted(schema.tables)), drawing(schema, schema.tables)))
+      detail.replaceChildren(h('div.card', null, h('h1', null, counted(schema.tables)), drawing(schema, schema.tables),
+        schema.sequences.length > 0 && h('p.muted.sequences', null, `Sequences: ${schema.sequences.join(', ')}`)))
     } else {
       if (table.type === 'view') { // asked for alone, as one whose table is gone has none
         [table.columns] = await read(['SELECT * FROM pragma_table_xinfo(?)', current]).catch(() => [[]])
