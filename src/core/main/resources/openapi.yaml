@@ -1231,6 +1231,7 @@ components:
                         properties:
                           sql: { type: string, description: The SQL with each constant replaced by a question mark. }
                           whole: { type: boolean, description: False if the statement was truncated. }
+                          translated: { type: string, description: "What SQLite runs, if the JDBC driver has rewritten the statement." }
                           together: { type: integer, description: The number of statements in its request. }
                           count: { type: integer, format: int64 }
                           totalMillis: { type: integer, format: int64 }
@@ -1256,6 +1257,7 @@ components:
                   properties:
                     sql: { type: string, description: The SQL with each constant replaced by a question mark. }
                     whole: { type: boolean, description: False if the statement was truncated. }
+                    translated: { type: string, description: "What SQLite runs, if the JDBC driver has rewritten the statement." }
                     calls: { type: integer, format: int64 }
                     runningMillis: { type: number, description: "The time that it ran, with its replays." }
                     waitingMillis: { type: number, description: "The time that it waited for locks, the shared writer and other nodes." }

@@ -70,7 +70,8 @@ function when(at) {
 }
 
 function rows(one) {
-  const hasPlan = one.whole && /^\s*(SELECT|WITH|INSERT|UPDATE|DELETE|REPLACE|VALUES)\b/i.test(one.sql)
+  const runs = one.translated ?? one.sql
+  const hasPlan = one.whole && /^\s*(SELECT|WITH|INSERT|UPDATE|DELETE|REPLACE|VALUES)\b/i.test(runs)
   const below = h('tr', { hidden: true }, h('td', { colspan: COLUMNS.length + 1 }))
   const toggle = async event => {
     below.hidden = !below.hidden
@@ -78,8 +79,8 @@ function rows(one) {
     if (below.hidden) {
       below.firstChild.replaceChildren()
     } else {
-      below.firstChild.replaceChildren(await plan(one.sql).catch(e => h('p.problem', null, e.message)),
-        h('a', { href: `#sql/${encodeURIComponent(one.sql)}` }, 'Open in the editor'))
+      below.firstChild.replaceChildren(await plan(runs).catch(e => h('p.problem', null, e.message)),
+        h('a', { href: `#sql/${encodeURIComponent(runs)}` }, 'Open in the editor'))
     }
   }
   return h('tbody', null, h('tr', null,

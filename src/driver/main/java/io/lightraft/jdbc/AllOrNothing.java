@@ -40,17 +40,17 @@ final class AllOrNothing {
     }
 
     private static void inSavepoint(DriverSession session, Call call, Work work) throws SQLException {
-        session.execute(new BoundStatement("SAVEPOINT " + SAVEPOINT), 0, call);
+        session.execute(BoundStatement.ofDriver("SAVEPOINT " + SAVEPOINT), 0, call);
         try {
             work.run();
         } catch (SQLException e) {
             try {
-                session.execute(new BoundStatement("ROLLBACK TO " + SAVEPOINT), 0, session.call(0));
+                session.execute(BoundStatement.ofDriver("ROLLBACK TO " + SAVEPOINT), 0, session.call(0));
             } catch (SQLException lost) {
                 e.addSuppressed(lost);
             }
             throw e;
         }
-        session.execute(new BoundStatement("RELEASE " + SAVEPOINT), 0, call);
+        session.execute(BoundStatement.ofDriver("RELEASE " + SAVEPOINT), 0, call);
     }
 }

@@ -6,6 +6,7 @@ import io.lightraft.jdbc.text.LockingClause;
 import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.text.Pragmas;
 import io.lightraft.jdbc.text.SqlKind;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,13 +19,14 @@ import org.jspecify.annotations.Nullable;
 record BoundStatement(
         ParsedSql parsed,
         List<@Nullable Object> values,
-        @Nullable Written written) {
+        @Nullable Written written,
+        Attribution attribution) {
 
     /** A statement as the program gave it. */
     record Written(ParsedSql sql, List<Argument> arguments) {}
 
     BoundStatement(ParsedSql parsed, List<@Nullable Object> values) {
-        this(parsed, values, null);
+        this(parsed, values, null, Attribution.of(parsed.text()));
     }
 
     BoundStatement(String sql, List<@Nullable Object> values) {
@@ -33,6 +35,11 @@ record BoundStatement(
 
     BoundStatement(String sql) {
         this(sql, List.of());
+    }
+
+    /** Creates a statement that the driver sends for itself. */
+    static BoundStatement ofDriver(String sql, @Nullable Object... values) {
+        return new BoundStatement(ParsedSql.of(sql), Arrays.asList(values), null, Attribution.DRIVER);
     }
 
     String sql() {
@@ -50,11 +57,15 @@ record BoundStatement(
 
     /** Returns a statement with the same values, and a text that the driver may have rewritten. */
     BoundStatement withSql(String sql) {
-        return sql.equals(sql()) ? this : new BoundStatement(ParsedSql.of(sql), values, written);
+        return sql.equals(sql()) ? this : new BoundStatement(ParsedSql.of(sql), values, written, attribution);
     }
 
     BoundStatement rewrittenFrom(Written original) {
-        return new BoundStatement(parsed, values, original);
+        return new BoundStatement(parsed, values, original, attribution);
+    }
+
+    BoundStatement attributed(Attribution source) {
+        return new BoundStatement(parsed, values, written, source);
     }
 
     BoundStatement withoutLock() {
@@ -62,6 +73,6 @@ record BoundStatement(
     }
 
     Step step(When when) {
-        return new Step(when, sql(), values);
+        return new Step(when, attribution.noteIn(sql()), values);
     }
 }

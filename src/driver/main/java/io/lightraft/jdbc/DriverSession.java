@@ -176,7 +176,7 @@ final class DriverSession {
     /** Unlike {@link #execute}, this doesn't record the thread as the connection's user. */
     private void runInBackground(String sql) throws SQLException {
         beforeStatement(SqlKind.READ);
-        new SingleStatement(this, new BoundStatement(sql), SqlKind.READ, call(BACKGROUND_TIMEOUT_SECONDS))
+        new SingleStatement(this, BoundStatement.ofDriver(sql), SqlKind.READ, call(BACKGROUND_TIMEOUT_SECONDS))
                 .run(false, 0);
     }
 

@@ -73,6 +73,7 @@ final class Execution implements Runner {
 
     private Outcome alterTable(BoundStatement statement) throws SQLException {
         SqliteSession steps = new SqliteSession(connection, this, call);
+        steps.attributeTo(statement.attribution());
         steps.changeSchema(() -> SqliteAlterTable.run(statement.sql(), steps, connection.dateTimes()));
         return new Outcome(null, 0, null);
     }
@@ -89,10 +90,9 @@ final class Execution implements Runner {
 
     /** Runs the statements of one SQL string. They get no RETURNING clause. */
     @Override
-    public List<Executed> runScript(List<String> given) throws SQLException {
+    public List<Executed> runScript(List<BoundStatement> given) throws SQLException {
         List<Executed> executed = new ArrayList<>();
-        for (List<BoundStatement> part :
-                parts(given.stream().map(BoundStatement::new).toList())) {
+        for (List<BoundStatement> part : parts(given)) {
             executed.addAll(runScriptPart(part));
         }
         return executed;
@@ -231,7 +231,7 @@ final class Execution implements Runner {
         BoundStatement.Written written = statement.written();
         return refusals == 0 || written == null
                 ? statement
-                : connection.forms.rewrite(written, connection.queries(call));
+                : connection.forms.rewrite(written, connection.queries(call)).attributed(statement.attribution());
     }
 
     private BoundStatement translate(BoundStatement statement) throws SQLException {
@@ -242,8 +242,10 @@ final class Execution implements Runner {
         connection.claimTables(statement.parsed());
         // A statement with parameters was rewritten when they were bound.
         if (statement.values().isEmpty() && connection.forms.rewrites(statement.parsed())) {
-            return connection.forms.rewrite(
-                    new BoundStatement.Written(statement.parsed(), List.of()), connection.queries(call));
+            return connection
+                    .forms
+                    .rewrite(new BoundStatement.Written(statement.parsed(), List.of()), connection.queries(call))
+                    .attributed(statement.attribution());
         }
         boolean creates = statement.parsed().firstWord().equals("CREATE");
         return creates ? statement.withSql(IdentityColumns.translate(statement.sql())) : statement;

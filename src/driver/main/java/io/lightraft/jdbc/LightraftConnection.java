@@ -35,7 +35,6 @@ import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.sql.Statement;
 import java.time.ZoneId;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -154,14 +153,18 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
 
     /** Runs the driver's own queries as part of a call. */
     TableKeys.Query queries(Call call) {
-        return (sql, values) -> session.query(new BoundStatement(sql, Arrays.asList(values)), call)
-                .drain();
+        return (sql, values) ->
+                session.query(BoundStatement.ofDriver(sql, values), call).drain();
     }
 
     @Override
     public String nativeSQL(String sql) throws SQLException {
         checkOpen();
-        return Escapes.translate(standardized(sql), dateTimes, forms.mode);
+        return withoutEscapes(standardized(sql));
+    }
+
+    String withoutEscapes(String standardized) throws SQLException {
+        return Escapes.translate(standardized, dateTimes, forms.mode);
     }
 
     @Override
@@ -209,7 +212,8 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     }
 
     private PreparedStatement prepare(String sql, GeneratedKeys keys) throws SQLException {
-        return new LightraftPreparedStatement(this, nativeSQL(sql), keys, false);
+        checkOpen();
+        return new LightraftPreparedStatement(this, standardized(sql), keys, false);
     }
 
     @Override
@@ -219,7 +223,8 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
 
     @Override
     public PreparedStatement prepareStatement(String sql, int type, int concurrency) throws SQLException {
-        return new LightraftPreparedStatement(this, nativeSQL(sql), GeneratedKeys.NONE, scrolls(type, concurrency));
+        checkOpen();
+        return new LightraftPreparedStatement(this, standardized(sql), GeneratedKeys.NONE, scrolls(type, concurrency));
     }
 
     @Override
@@ -459,7 +464,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
 
     @Override
     public List<@Nullable Object[]> query(String sql, @Nullable Object... values) throws SQLException {
-        return session.query(new BoundStatement(sql, Arrays.asList(values)), session.call(0))
+        return session.query(BoundStatement.ofDriver(sql, values), session.call(0))
                 .drain();
     }
 

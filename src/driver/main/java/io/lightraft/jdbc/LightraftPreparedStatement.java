@@ -45,6 +45,7 @@ import org.jspecify.annotations.Nullable;
 final class LightraftPreparedStatement extends LightraftStatement implements PreparedStatement, DecimalScales {
 
     private final ParsedSql sql;
+    private final Attribution attribution;
     private final GeneratedKeys keys;
     private final ParametersMetaData parameters;
 
@@ -54,9 +55,11 @@ final class LightraftPreparedStatement extends LightraftStatement implements Pre
     /** The types that the next result gives to its computed columns. */
     private final Map<Integer, DeclaredType> resultTypes = new HashMap<>();
 
-    LightraftPreparedStatement(LightraftConnection connection, String sql, GeneratedKeys keys, boolean scrolls) {
+    LightraftPreparedStatement(LightraftConnection connection, String sql, GeneratedKeys keys, boolean scrolls)
+            throws SQLException {
         super(connection, scrolls);
-        this.sql = connection.parse(sql);
+        this.sql = connection.parse(connection.withoutEscapes(sql));
+        attribution = Attribution.of(sql);
         this.keys = keys;
         this.parameters = new ParametersMetaData(this.sql.parameterCount());
         this.arguments = new Argument[parameters.getParameterCount()];
@@ -77,7 +80,7 @@ final class LightraftPreparedStatement extends LightraftStatement implements Pre
         for (Map.Entry<Integer, Object> cast : translated.castValues().entrySet()) {
             given.set(cast.getKey() - 1, Argument.of(cast.getValue(), connection.dateTimes(), null));
         }
-        return connection.forms.bind(translated.sql(), given, this::querySchema);
+        return connection.forms.bind(translated.sql(), given, this::querySchema).attributed(attribution);
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.lightraft.jdbc.metadata.ColumnsMetaData.Origin;
 import io.lightraft.jdbc.postgres.Refusal;
 import io.lightraft.jdbc.postgres.Untranslated;
 import io.lightraft.jdbc.text.Insert;
+import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.text.SqlKind;
 import io.lightraft.jdbc.text.SqlNames;
 import java.sql.Connection;
@@ -89,7 +90,7 @@ class LightraftStatement extends PlainStatement {
             return false;
         }
         try {
-            return statements.size() > 1 ? runSeveral(statements) : runOne(statement);
+            return statements.size() > 1 ? runSeveral(attributed(statements, statement)) : runOne(statement);
         } catch (Refusal refusal) {
             throw refusal.within(statement.sql());
         } catch (SQLSyntaxErrorException e) {
@@ -136,7 +137,20 @@ class LightraftStatement extends PlainStatement {
         return connection.origins.of(sent, statement.sql(), List.of());
     }
 
-    private boolean runSeveral(List<String> statements) throws SQLException {
+    /** Pairs the statements of a script with those that the program wrote, which may have had JDBC's escapes. */
+    private static List<BoundStatement> attributed(List<String> statements, BoundStatement script) {
+        List<String> written = script.attribution().written().equals(script.sql())
+                ? statements
+                : ParsedSql.of(script.attribution().written()).statements();
+        List<BoundStatement> all = new ArrayList<>(statements.size());
+        for (String sql : statements) {
+            String source = written.size() == statements.size() ? written.get(all.size()) : sql;
+            all.add(new BoundStatement(sql).attributed(Attribution.of(source)));
+        }
+        return all;
+    }
+
+    private boolean runSeveral(List<BoundStatement> statements) throws SQLException {
         executed = startExecution().runScript(statements);
         executed.forEach(ran -> more.add(ran.outcome()));
         changedRows = more.stream().mapToLong(Outcome::changedRows).sum();
@@ -213,8 +227,9 @@ class LightraftStatement extends PlainStatement {
 
     private BoundStatement withoutParameters(String sql) throws SQLException {
         checkOpen();
-        return new BoundStatement(
-                connection.parse(escapes ? connection.nativeSQL(sql) : connection.standardized(sql)), List.of());
+        String written = connection.standardized(sql);
+        return new BoundStatement(connection.parse(escapes ? connection.withoutEscapes(written) : written), List.of())
+                .attributed(Attribution.of(written));
     }
 
     @Override

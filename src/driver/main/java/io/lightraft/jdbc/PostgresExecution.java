@@ -53,8 +53,8 @@ final class PostgresExecution implements Runner {
         return switch (compatibility.handling(sql)) {
             case SENT -> noted(sqlite.runOne(rewritten(statement), rows));
             case USES_SEQUENCES -> noted(drawAndSend(rewritten(statement)));
-            case INTERPRETED -> interpret(sql);
-            case SETTING -> set(sql);
+            case INTERPRETED -> interpret(statement);
+            case SETTING -> set(statement);
             case IGNORED -> new Executed(sql, false, NOTHING);
         };
     }
@@ -70,10 +70,12 @@ final class PostgresExecution implements Runner {
         variables.switchForeignKeys(steps, session.transaction.isOpen());
     }
 
-    private Executed set(ParsedSql sql) throws SQLException {
+    private Executed set(BoundStatement statement) throws SQLException {
+        ParsedSql sql = statement.parsed();
         compatibility.set(sql, steps);
         return sql.isDataStatement()
-                ? sqlite.runOne(new BoundStatement("SELECT '' AS set_config"), Rows.ALL)
+                ? sqlite.runOne(
+                        new BoundStatement("SELECT '' AS set_config").attributed(statement.attribution()), Rows.ALL)
                 : new Executed(sql, false, NOTHING);
     }
 
@@ -95,12 +97,9 @@ final class PostgresExecution implements Runner {
     }
 
     @Override
-    public List<Executed> runScript(List<String> given) throws SQLException {
+    public List<Executed> runScript(List<BoundStatement> given) throws SQLException {
         List<Executed> executed = new ArrayList<>();
-        runAll(
-                given.stream().map(BoundStatement::new).toList(),
-                part -> sqlite.runScript(part.stream().map(BoundStatement::sql).toList()),
-                executed);
+        runAll(given, sqlite::runScript, executed);
         return executed;
     }
 
@@ -159,13 +158,16 @@ final class PostgresExecution implements Runner {
         List<Executed> executed = new ArrayList<>();
         AllOrNothing.run(session, call, () -> {
             String sql = compatibility.drawValues(statement.parsed(), statement.values(), steps);
-            executed.add(sqlite.runOne(new BoundStatement(sql, statement.values()), Rows.ALL));
+            executed.add(sqlite.runOne(
+                    new BoundStatement(sql, statement.values()).attributed(statement.attribution()), Rows.ALL));
         });
         return executed.get(0);
     }
 
-    private Executed interpret(ParsedSql sql) throws SQLException {
+    private Executed interpret(BoundStatement statement) throws SQLException {
+        ParsedSql sql = statement.parsed();
         connection.claimTables(sql);
+        steps.attributeTo(statement.attribution());
         try {
             AllOrNothing.Work work = () -> compatibility.interpret(sql, steps);
             if (steps.isAutoCommitting() && Compatibility.buildsIndex(sql, call.lockTimeoutMillis() > 0)) {
@@ -176,6 +178,7 @@ final class PostgresExecution implements Runner {
                 steps.changeSchema(work);
             }
         } finally {
+            steps.attributeTo(Attribution.DRIVER);
             session.tableKeys.schemaChanged(session.transaction.isOpen());
         }
         return new Executed(sql, false, NOTHING);

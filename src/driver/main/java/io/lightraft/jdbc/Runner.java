@@ -11,7 +11,7 @@ interface Runner {
     Executed runOne(BoundStatement statement, int rows) throws SQLException;
 
     /** Runs the statements of one SQL string. */
-    List<Executed> runScript(List<String> given) throws SQLException;
+    List<Executed> runScript(List<BoundStatement> given) throws SQLException;
 
     List<Executed> runBatch(List<BoundStatement> given) throws SQLException;
 }

@@ -133,7 +133,7 @@ final class Sender {
             return;
         }
 
-        List<Step> set = List.of(new Step(When.ALWAYS, isolation.sessionSql()));
+        List<Step> set = List.of(new Step(When.ALWAYS, Attribution.DRIVER.noteIn(isolation.sessionSql())));
         ServerError error = RecordedReply.of(stream.run(set, false, null, call), stream, call)
                 .firstError();
         if (error != null) {

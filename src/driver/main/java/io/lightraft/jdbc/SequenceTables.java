@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class SequenceTables {
 
-    private static final BoundStatement LOCK = new BoundStatement("SELECT 1 FOR UPDATE");
+    private static final BoundStatement LOCK = BoundStatement.ofDriver("SELECT 1 FOR UPDATE");
     private static final String INCREMENTER = "org.springframework.jdbc.support.incrementer.SqliteMaxValueIncrementer";
     private static final Map<Set<Host>, SequenceTables> CLUSTERS = new ConcurrentHashMap<>();
 

@@ -45,7 +45,7 @@ final class SessionSettings {
 
     List<Step> steps() {
         return pragmas.values().stream()
-                .map(pragma -> new Step(When.ALWAYS, pragma))
+                .map(pragma -> new Step(When.ALWAYS, Attribution.DRIVER.noteIn(pragma)))
                 .toList();
     }
 }

@@ -5,7 +5,6 @@ import io.lightraft.jdbc.hrana.Deadline;
 import io.lightraft.jdbc.keys.TableKeys;
 import io.lightraft.jdbc.postgres.Compatibility;
 import java.sql.SQLException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -21,11 +20,24 @@ final class SqliteSession implements Compatibility.Session {
     private final Runner sqlite;
     private final Call call;
 
+    private Attribution next = Attribution.DRIVER;
+
     SqliteSession(LightraftConnection connection, Runner sqlite, Call call) {
         this.connection = connection;
         this.sqlite = sqlite;
         this.call = call;
         session = connection.session();
+    }
+
+    /** Sets whose statement those of {@link #execute} and {@link #executeTyped} carry out from now on. */
+    void attributeTo(Attribution statement) {
+        next = statement;
+    }
+
+    private BoundStatement step(String sql) {
+        BoundStatement step = new BoundStatement(sql).attributed(next);
+        next = next.next();
+        return step;
     }
 
     /** Runs a change all or nothing. The write lock keeps the schema as it is read. */
@@ -56,18 +68,18 @@ final class SqliteSession implements Compatibility.Session {
         }
         DriverSession second = connection.secondSession();
         Call brief = new Call(Deadline.in(call.deadline().millisForPreparation(OUTSIDE_MILLIS)));
-        return Optional.of((sql, values) -> second.query(new BoundStatement(sql, Arrays.asList(values)), brief)
-                .drain());
+        return Optional.of((sql, values) ->
+                second.query(BoundStatement.ofDriver(sql, values), brief).drain());
     }
 
     @Override
     public void execute(String sql) throws SQLException {
-        session.execute(new BoundStatement(sql), Rows.ALL, call);
+        session.execute(step(sql), Rows.ALL, call);
     }
 
     @Override
     public void executeTyped(String sql) throws SQLException {
-        sqlite.runOne(new BoundStatement(sql), Rows.ALL);
+        sqlite.runOne(step(sql), Rows.ALL);
     }
 
     @Override

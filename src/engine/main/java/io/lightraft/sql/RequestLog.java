@@ -8,6 +8,7 @@ import io.lightraft.sql.command.ErrorCode;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.stats.StatementStats;
+import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.SqlText.Kind;
 import io.lightraft.sql.text.TransactionControl;
 import java.io.IOException;
@@ -192,16 +193,16 @@ public final class RequestLog {
     /** Logs a slow request. Parameter values are left out, as they are private. */
     private void logSlow(
             Session session, List<ParsedStatement> statements, Outcome outcome, long nanos, long waitingNanos) {
-        String sql = statements.get(0).text().shown();
+        SqlText first = statements.get(0).text();
         String ended = outcome.name().toLowerCase(Locale.ROOT);
-        slowStatements.add(sql, statements.size(), nanos, waitingNanos, ended, System.currentTimeMillis());
+        slowStatements.add(first.given(), statements.size(), nanos, waitingNanos, ended, System.currentTimeMillis());
         String more = statements.size() > 1 ? " (and " + (statements.size() - 1) + " more)" : "";
         log.info(
                 "slow: {} ms, {}, for {}: {}{}",
                 TimeUnit.NANOSECONDS.toMillis(nanos),
                 ended,
                 session.user(),
-                oneShortLine(sql),
+                oneShortLine(first.written().shown()),
                 more);
     }
 

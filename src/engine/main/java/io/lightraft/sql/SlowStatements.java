@@ -3,6 +3,7 @@ package io.lightraft.sql;
 import static java.util.Objects.requireNonNull;
 
 import io.lightraft.sql.text.StatementShape;
+import io.lightraft.sql.text.WrittenSql;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -29,6 +30,7 @@ public final class SlowStatements {
      * @param waitingMillis the part of the total that it spent waiting; null from a node of an older release
      * @param lastMillis when it was last slow, by this node's clock
      * @param outcome how it ended the last time
+     * @param translated the shape that SQLite runs, for its plan; null if the driver has not changed the statement
      */
     public record SlowStatement(
             String sql,
@@ -39,7 +41,8 @@ public final class SlowStatements {
             @Nullable Long waitingMillis,
             long longestMillis,
             long lastMillis,
-            String outcome) {
+            String outcome,
+            @Nullable String translated) {
 
         /** Returns these statistics with the counts and times of earlier runs added. */
         private SlowStatement plus(SlowStatement earlier) {
@@ -52,7 +55,8 @@ public final class SlowStatements {
                     requireNonNull(waitingMillis) + requireNonNull(earlier.waitingMillis),
                     Math.max(longestMillis, earlier.longestMillis),
                     lastMillis,
-                    outcome);
+                    outcome,
+                    translated);
         }
     }
 
@@ -74,12 +78,22 @@ public final class SlowStatements {
      * @param sql the first statement of the request
      */
     public void add(String sql, int together, long nanos, long waitingNanos, String outcome, long nowMillis) {
-        StatementShape shape = StatementShape.of(sql, isInSchema);
+        WrittenSql written = WrittenSql.of(sql);
+        StatementShape shape = StatementShape.of(written, isInSchema);
         long millis = TimeUnit.NANOSECONDS.toMillis(nanos);
         long waiting = TimeUnit.NANOSECONDS.toMillis(waitingNanos);
         Key key = new Key(shape.sql(), together == 1);
-        SlowStatement once =
-                new SlowStatement(shape.sql(), shape.whole(), together, 1, millis, waiting, millis, nowMillis, outcome);
+        SlowStatement once = new SlowStatement(
+                shape.sql(),
+                shape.whole(),
+                together,
+                1,
+                millis,
+                waiting,
+                millis,
+                nowMillis,
+                outcome,
+                written.translatedShape(isInSchema).orElse(null));
         synchronized (statements) {
             SlowStatement earlier = statements.remove(key);
             statements.put(key, earlier == null ? once : once.plus(earlier));

@@ -29,8 +29,9 @@ class SlowStatementsTests {
         slow("SELECT * FROM t WHERE a = 2", 1, 2_500);
         assertThat(statements.newest())
                 .containsExactly(
-                        new SlowStatement("SELECT * FROM t WHERE a = ?", true, 1, 2, 4_000, 200L, 2_500, 3, "done"),
-                        new SlowStatement("SELECT * FROM u", true, 1, 1, 1_000, 100L, 1_000, 2, "done"));
+                        new SlowStatement(
+                                "SELECT * FROM t WHERE a = ?", true, 1, 2, 4_000, 200L, 2_500, 3, "done", null),
+                        new SlowStatement("SELECT * FROM u", true, 1, 1, 1_000, 100L, 1_000, 2, "done", null));
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.jdbc.hrana.JsonReader;
 import io.lightraft.jdbc.postgres.NestedStatements;
+import io.lightraft.sql.text.WrittenSql;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -181,7 +182,7 @@ class SentSqlTests {
     }
 
     private void noteStatement(Map<?, ?> statement) {
-        String sql = (String) statement.get("sql");
+        String sql = WrittenSql.withoutNote((String) statement.get("sql"));
         if (DATA_STATEMENT.matcher(sql).matches() && !LOOKUP.matcher(sql).matches()) {
             // The checksums would repeat each change of a definition in all statements.
             note("sends", sql.replaceAll("(?<==)\\p{XDigit}+(?= [^*']*\\*/)", ""));

@@ -8,7 +8,7 @@ import java.lang.annotation.Target;
 /** The range of numbers that a key of {@code lightraft.toml} may have. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)
-@interface Range {
+public @interface Range {
 
     int min() default 1;
 

@@ -9,6 +9,7 @@ import io.lightraft.sql.stats.StatementStats;
 import io.lightraft.sql.stats.StatementTotals;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +39,8 @@ public record StatementReport(List<NodeId> unanswered, List<Statement> statement
             double waitingMillis,
             long rows,
             @Nullable Boolean scans,
-            @Nullable List<PlanLine> plan) {}
+            @Nullable List<PlanLine> plan,
+            @Nullable String translated) {}
 
     /** Adds up the counts of the nodes. */
     static StatementReport of(List<NodeId> unanswered, Stream<StatementTotals> counts, QueryPlans plans) {
@@ -52,9 +54,9 @@ public record StatementReport(List<NodeId> unanswered, List<Statement> statement
     }
 
     private static Statement withPlan(StatementTotals totals, QueryPlans plans, Deadline deadline) {
-        Optional<List<PlanLine>> plan = totals.whole() && !deadline.hasPassed()
-                ? plans.of(totals.sql(), deadline.remaining())
-                : Optional.empty();
+        String sql = Objects.requireNonNullElse(totals.translated(), totals.sql());
+        Optional<List<PlanLine>> plan =
+                totals.whole() && !deadline.hasPassed() ? plans.of(sql, deadline.remaining()) : Optional.empty();
         return new Statement(
                 totals.sql(),
                 totals.whole(),
@@ -62,9 +64,9 @@ public record StatementReport(List<NodeId> unanswered, List<Statement> statement
                 rounded(totals.runningMillis()),
                 rounded(totals.waitingMillis()),
                 totals.rows(),
-                plan.map(lines -> plans.scansApplicationTable(totals.sql(), lines))
-                        .orElse(null),
-                plan.orElse(null));
+                plan.map(lines -> plans.scansApplicationTable(sql, lines)).orElse(null),
+                plan.orElse(null),
+                totals.translated());
     }
 
     private static double rounded(double millis) {

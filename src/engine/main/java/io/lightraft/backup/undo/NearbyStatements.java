@@ -4,6 +4,8 @@ import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.sql.apply.EntryStatements;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.text.StatementShape;
+import io.lightraft.sql.text.WrittenSql;
+import io.lightraft.sql.text.WrittenSql.Author;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -37,6 +39,9 @@ public final class NearbyStatements {
     private final Deque<Line> nearest = new ArrayDeque<>();
     private final Map<String, List<Line>> byShape = new HashMap<>();
     private long total;
+
+    /** The driver may run one statement in several steps, which get one line. */
+    private String lastListed = "";
 
     private NearbyStatements(long millis) {
         this.millis = millis;
@@ -74,12 +79,17 @@ public final class NearbyStatements {
                     : "(a database load, an import or a very long write)";
             add(new Line(total++, entry.index(), clockMillis, text), text);
         }
-        EntryStatements.list(
-                command,
-                (statement, result) -> add(
+        EntryStatements.list(command, (statement, result) -> {
+            WrittenSql written = WrittenSql.of(statement.sql());
+            boolean isListed = written.author() == Author.STEP && written.text().equals(lastListed);
+            if (written.author() != Author.DRIVER && !isListed && !StatementText.isSetting(statement)) {
+                lastListed = written.text();
+                add(
                         new Line(total++, entry.index(), clockMillis, StatementText.shortened(statement)),
-                        StatementShape.of(statement.sql(), /* isInSchema= */ name -> true)
-                                .sql()));
+                        StatementShape.of(written, /* isInSchema= */ name -> true)
+                                .sql());
+            }
+        });
     }
 
     private void add(Line line, String shape) {

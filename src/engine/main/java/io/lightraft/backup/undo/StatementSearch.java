@@ -9,6 +9,8 @@ import io.lightraft.sql.apply.EntryStatements.Outcome;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.text.WrittenSql;
+import io.lightraft.sql.text.WrittenSql.Author;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -125,13 +127,21 @@ public final class StatementSearch implements AutoCloseable {
     /** Collects the matches of one entry. */
     private final class Matches implements EntryStatements.Listener {
 
-        private record Kept(int number, String effect, String text) {}
+        private record Kept(int number, String effect, String text) {
+
+            /** Joins the steps in which the driver has run one statement. Their counts of rows would mean nothing. */
+            Kept withStep(Kept step) {
+                boolean changesSchema = effect.equals(StatementText.SCHEMA) || step.effect.equals(StatementText.SCHEMA);
+                return new Kept(number, changesSchema ? StatementText.SCHEMA : "-", text);
+            }
+        }
 
         private final long index;
         private final long clockMillis;
         private final List<Kept> kept = new ArrayList<>();
         private int statements;
         private int omitted;
+        private boolean hasSteps;
 
         Matches(long index, long clockMillis) {
             this.index = index;
@@ -141,12 +151,24 @@ public final class StatementSearch implements AutoCloseable {
         @Override
         public void accept(Statement statement, @Nullable StatementResult result) {
             statements++;
-            if (!normalized(StatementText.whole(statement)).contains(wanted)) {
+            WrittenSql written = WrittenSql.of(statement.sql());
+            hasSteps |= written.author() == Author.STEP;
+            boolean isDriversOwn =
+                    written.author() == Author.DRIVER || (hasSteps && StatementText.isSetting(statement));
+            boolean isUnwanted = isDriversOwn && !wanted.contains(WrittenSql.DRIVER_LABEL);
+            if (isUnwanted
+                    || !normalized(StatementText.searched(written, statement)).contains(wanted)) {
                 return;
             }
-            if (kept.size() < MAX_MATCHES_PER_ENTRY) {
-                kept.add(new Kept(
-                        statements, StatementText.effect(statement, result), StatementText.shortened(statement)));
+            Kept match =
+                    new Kept(statements, StatementText.effect(statement, result), StatementText.shortened(statement));
+            int last = kept.size() - 1;
+            if (written.author() == Author.STEP
+                    && last >= 0
+                    && kept.get(last).text.equals(match.text)) {
+                kept.set(last, kept.get(last).withStep(match));
+            } else if (kept.size() < MAX_MATCHES_PER_ENTRY) {
+                kept.add(match);
             } else {
                 omitted++;
             }

@@ -3,6 +3,8 @@ package io.lightraft.backup.undo;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.text.SqlHead;
+import io.lightraft.sql.text.SqlText;
+import io.lightraft.sql.text.WrittenSql;
 import java.util.HexFormat;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
@@ -13,17 +15,34 @@ final class StatementText {
 
     static final String LOAD = "(a database load)";
 
+    static final String SCHEMA = "schema";
+
     private static final int MAX_CHARS = 200;
     private static final Pattern SPACES = Pattern.compile("[\\s\\p{Cc}]+");
 
     private StatementText() {}
 
-    /** Returns the SQL followed by its parameters. */
+    /** Returns the SQL as the application wrote it, followed by the values that were sent. */
     static String whole(Statement statement) {
+        return withValues(WrittenSql.of(statement.sql()).shown(), statement);
+    }
+
+    /** Like {@link #whole}. If the driver has passed on only the start of the SQL, its translation comes too. */
+    static String searched(WrittenSql written, Statement statement) {
+        return withValues(written.isCut() ? written.text() + " " + written.sent() : written.shown(), statement);
+    }
+
+    private static String withValues(String sql, Statement statement) {
         StringJoiner values = new StringJoiner(", ", " [", "]").setEmptyValue("");
         statement.positional().forEach(value -> values.add(text(value)));
         statement.named().forEach((name, value) -> values.add(name + "=" + text(value)));
-        return oneLine(statement.sql() + values);
+        return oneLine(sql + values);
+    }
+
+    /** Whether it only changes a setting of its session, as the driver does between its steps. The log has no note of those. */
+    static boolean isSetting(Statement statement) {
+        return statement.sql().startsWith("PRAGMA ")
+                && SqlText.parse(statement.sql()).kind() == SqlText.Kind.SETTING;
     }
 
     static String shortened(Statement statement) {
@@ -42,7 +61,7 @@ final class StatementText {
         }
         SqlHead head = SqlHead.of(statement.sql());
         if (!head.countsRows()) {
-            return head.changesSchema() ? "schema" : "-";
+            return head.changesSchema() ? SCHEMA : "-";
         }
         if (result instanceof StatementResult.Changed changed) {
             return rows(changed.rowsAffected());

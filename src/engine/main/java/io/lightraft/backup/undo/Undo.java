@@ -16,6 +16,7 @@ import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlHead;
+import io.lightraft.sql.text.WrittenSql;
 import io.lightraft.sql.transaction.TransactionLimits;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -195,7 +196,9 @@ public final class Undo {
             throws IOException, SQLException {
         try (EntryStates states = new EntryStates(before, after)) {
             Schema now = newest == null ? states.after : newest;
-            UndoPlan plan = DerivedTables.plan(states, now, tableNames(except, states.before, states.after, now));
+            Set<String> leftAlone = tableNames(except, states.before, states.after, now);
+            leftAlone.addAll(statements.drawnSequences());
+            UndoPlan plan = DerivedTables.plan(states, now, leftAlone);
             if (plan.isEmpty() || entry.header() == null) {
                 log.remarks().addAll(plan.notes());
                 throw nothingChanged(entry.index(), Outcome.APPLIED);
@@ -276,6 +279,11 @@ public final class Undo {
         private int count;
         private boolean altersTable;
 
+        /** The tables that the driver has updated for itself, and those that the other statements name, in lower case. */
+        private final Set<String> ofDriver = new HashSet<>();
+
+        private final Set<String> ofApplication = new HashSet<>();
+
         Statements(int wanted) {
             this.wanted = wanted;
         }
@@ -286,11 +294,23 @@ public final class Undo {
             if (count != wanted && wanted != WHOLE_ENTRY) {
                 return;
             }
-            altersTable |=
-                    SqlHead.of(statement.sql()).verb().equals("ALTER") && !(result instanceof StatementResult.Failed);
+            SqlHead head = SqlHead.of(statement.sql());
+            altersTable |= head.verb().equals("ALTER") && !(result instanceof StatementResult.Failed);
+            String table = head.table();
+            if (table != null) {
+                boolean draws = head.verb().equals("UPDATE") && WrittenSql.isDriversOwn(statement.sql());
+                (draws ? ofDriver : ofApplication).add(AsciiCase.lower(table));
+            }
             if (listed.size() < MAX_LISTED_STATEMENTS) {
                 listed.add("  " + count + ". " + StatementText.shortened(statement));
             }
+        }
+
+        /** Returns the sequences that the application's statements have drawn from. As after a rollback, they stay. */
+        Set<String> drawnSequences() {
+            Set<String> drawn = new HashSet<>(ofApplication.isEmpty() ? Set.of() : ofDriver);
+            drawn.removeAll(ofApplication);
+            return drawn;
         }
 
         void checkReversible(long index, Outcome outcome) throws IOException {

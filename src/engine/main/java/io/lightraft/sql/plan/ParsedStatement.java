@@ -15,6 +15,7 @@ import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.SqlText.Kind;
 import io.lightraft.sql.text.SqlTexts;
 import io.lightraft.sql.text.TransactionControl;
+import io.lightraft.sql.text.WrittenSql;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,6 +72,13 @@ public record ParsedStatement(Statement statement, SqlText text) {
         boolean isTooLong = isLongerThan(maxBytes);
         int longestValue = longestValue(); // before any refusal, as an invalid value rejects the whole request
         if (isTooLong) {
+            String bare = WrittenSql.withoutNote(text.given());
+            if (bare.length() < text.given().length()) {
+                SqlText shorter = SqlText.parse(bare);
+                return new ParsedStatement(
+                                new Statement(shorter.sql(), statement.positional(), statement.named()), shorter)
+                        .within(limits);
+            }
             return refused("the statement is longer than " + maxBytes + " bytes (statementBytes)");
         }
         int values = statement.positional().size();

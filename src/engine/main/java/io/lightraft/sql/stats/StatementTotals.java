@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the statements of one shape have cost.
@@ -14,9 +15,21 @@ import java.util.stream.Stream;
  * @param runningMillis the time that they ran, with their replays
  * @param waitingMillis the rest of their clients' time: waiting for locks, for the shared writer, and for other nodes
  * @param rows how many rows they returned or changed
+ * @param translated the shape that SQLite runs, for its plan; null if the driver has not changed the statement
  */
 public record StatementTotals(
-        String sql, boolean whole, long calls, double runningMillis, double waitingMillis, long rows) {
+        String sql,
+        boolean whole,
+        long calls,
+        double runningMillis,
+        double waitingMillis,
+        long rows,
+        @Nullable String translated) {
+
+    public StatementTotals(
+            String sql, boolean whole, long calls, double runningMillis, double waitingMillis, long rows) {
+        this(sql, whole, calls, runningMillis, waitingMillis, rows, null);
+    }
 
     /** Adds up those of the same shape. The one that ran longest comes first. */
     public static List<StatementTotals> sum(Stream<StatementTotals> parts) {
@@ -37,6 +50,7 @@ public record StatementTotals(
                 calls + other.calls,
                 runningMillis + other.runningMillis,
                 waitingMillis + other.waitingMillis,
-                rows + other.rows);
+                rows + other.rows,
+                translated != null ? translated : other.translated);
     }
 }

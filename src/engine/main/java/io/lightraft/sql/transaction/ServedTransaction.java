@@ -2,6 +2,7 @@ package io.lightraft.sql.transaction;
 
 import io.lightraft.common.NodeId;
 import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.text.WrittenSql;
 import io.lightraft.sql.transaction.leader.LeaderServices;
 import io.lightraft.sql.transaction.leader.LeaderTransaction;
 import io.lightraft.sql.transaction.leader.RequestRunner;
@@ -31,8 +32,6 @@ import org.jspecify.annotations.Nullable;
  * this object's monitor; the volatile fields are for {@link TransactionServer}, which watches all transactions.
  */
 final class ServedTransaction {
-
-    private static final int MAX_STATEMENT_CHARS = 500;
 
     /** A statement that has run no longer than this since it waited for others has done its leader no harm. */
     private static final Duration HARMLESS_WORK = Duration.ofSeconds(1);
@@ -166,8 +165,8 @@ final class ServedTransaction {
     private static String firstBesidesBegin(List<Statement> statements) {
         for (Statement statement : statements) {
             String sql = statement.sql();
-            if (!sql.regionMatches(true, 0, "BEGIN", 0, "BEGIN".length())) {
-                return sql.substring(0, Math.min(sql.length(), MAX_STATEMENT_CHARS));
+            if (!sql.regionMatches(true, 0, "BEGIN", 0, "BEGIN".length()) && !WrittenSql.isDriversOwn(sql)) {
+                return LeaderServices.startOf(sql);
             }
         }
         return "";

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param sizeBound an upper bound for the {@link QuerySize}, from the text alone
  * @param lock what its FOR UPDATE asks for; that clause is no longer in {@code sql}
  * @param withLocks the text as it was given, with its FOR UPDATE clauses; the same as {@code sql} if it has none
+ * @param given the text as the client sent it, for people. The others may be rewritten, as for a PRAGMA
  */
 public record SqlText(
         String sql,
@@ -40,7 +41,8 @@ public record SqlText(
         int code,
         double sizeBound,
         LockingClause.Lock lock,
-        String withLocks) {
+        String withLocks,
+        String given) {
 
     public enum Kind {
         /** Goes through the log. */
@@ -110,6 +112,7 @@ public record SqlText(
                 0,
                 QuerySize.atMost(sql),
                 LockingClause.Lock.NONE,
+                sql,
                 sql);
     }
 
@@ -128,6 +131,7 @@ public record SqlText(
                 0,
                 0,
                 LockingClause.Lock.NONE,
+                sql,
                 sql);
     }
 
@@ -148,6 +152,7 @@ public record SqlText(
                 code,
                 0,
                 LockingClause.Lock.NONE,
+                sql,
                 sql);
     }
 
@@ -180,14 +185,14 @@ public record SqlText(
         return comment.find() ? Optional.of(Duration.ofMillis(Long.parseLong(comment.group(1)))) : Optional.empty();
     }
 
-    /** The text to show to people. */
+    /** The text as it was sent, without FOR UPDATE. */
     public String shown() {
         return VisibleSchema.restore(sql);
     }
 
-    /** The shape of the statement as it was given. */
-    public StatementShape shape(Predicate<String> isInSchema) {
-        return StatementShape.of(VisibleSchema.restore(withLocks), isInSchema);
+    /** The statement as the application wrote it. */
+    public WrittenSql written() {
+        return WrittenSql.of(given);
     }
 
     /**
@@ -209,6 +214,25 @@ public record SqlText(
      * @param given one statement, without surrounding whitespace or a final semicolon
      */
     public static SqlText parse(String given) {
+        SqlText text = classify(given);
+        return text.given.equals(given)
+                ? text
+                : new SqlText(
+                        text.sql,
+                        text.kind,
+                        text.head,
+                        text.control,
+                        text.setting,
+                        text.on,
+                        text.refusal,
+                        text.code,
+                        text.sizeBound,
+                        text.lock,
+                        text.withLocks,
+                        given);
+    }
+
+    private static SqlText classify(String given) {
         if (given.indexOf('\0') >= 0) {
             return refused(
                     given, SqlErrors.ERROR, "SQL text can't contain a NUL character; pass the value as a parameter");
@@ -252,7 +276,7 @@ public record SqlText(
         }
         if (!control.isNone()) {
             return new SqlText(
-                    given, Kind.CONTROL, head, control, null, false, "", 0, 0, LockingClause.Lock.NONE, given);
+                    given, Kind.CONTROL, head, control, null, false, "", 0, 0, LockingClause.Lock.NONE, given, given);
         }
         Token nodeDependent = special ? TableNames.find(given, NODE_DEPENDENT) : null;
         LockingClause clause = LockingClause.of(given, head);
@@ -263,7 +287,7 @@ public record SqlText(
     private SqlText with(LockingClause.Lock wanted, String given) {
         return wanted == lock || kind == Kind.REFUSED
                 ? this
-                : new SqlText(sql, kind, head, control, setting, on, refusal, code, sizeBound, wanted, given);
+                : new SqlText(sql, kind, head, control, setting, on, refusal, code, sizeBound, wanted, given, given);
     }
 
     /**

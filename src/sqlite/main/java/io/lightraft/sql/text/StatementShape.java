@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A statement without its comments and its constants, which are private. Statements that differ only in these, or in the
- * lengths of their lists, have the same shape. The shape is still valid SQL, with a {@code ?} for each constant and
+ * lengths of their lists, have the same shape. The shape is still valid SQL if the statement was, with a {@code ?} for each constant and
  * parameter, so its query plan can be requested.
  *
  * @param whole false if the text was too long and was cut short
@@ -31,11 +31,20 @@ public record StatementShape(String sql, boolean whole) {
             List.of("ASC", "DESC", "COLLATE", "NULLS", "ORDER", "WINDOW", "ON", "FOR");
 
     /**
-     * Returns the shape of a statement.
+     * Returns the shape of a statement as the application wrote it; see {@link WrittenSql}.
      *
      * @param isInSchema whether a table or a column has a name; SQLite takes other text in double quotes for a value
      */
     public static StatementShape of(String given, Predicate<String> isInSchema) {
+        return of(WrittenSql.of(given), isInSchema);
+    }
+
+    public static StatementShape of(WrittenSql written, Predicate<String> isInSchema) {
+        StatementShape shape = ofText(written.text(), isInSchema);
+        return new StatementShape(written.label() + shape.sql, shape.whole && !written.isCut());
+    }
+
+    static StatementShape ofText(String given, Predicate<String> isInSchema) {
         boolean cut = given.length() > MAX_READ;
         String sql = new Writer(cut ? given.substring(0, MAX_READ) : given, isInSchema).shape();
         boolean whole = !cut && sql.length() <= MAX_CHARACTERS;
@@ -105,7 +114,7 @@ public record StatementShape(String sql, boolean whole) {
             }
             if (constant) {
                 dropSign();
-                shape.append('?');
+                shape.append(isArray(first) ? "[?]" : "?");
             } else {
                 shape.append(text, first.start(), end.end());
             }
@@ -157,12 +166,22 @@ public record StatementShape(String sql, boolean whole) {
         private boolean isConstant(Token token) {
             return switch (token.kind()) {
                 case STRING -> afterDistinctFrom || !QuotedNames.precedesAnyName(before);
-                case QUOTED -> !names.isName(token);
-                case PARAMETER -> true; // a longer list renumbers all that follow it
+                case QUOTED -> !names.isName(token) || isArray(token);
+                case PARAMETER -> !isCast(token); // a longer list renumbers all that follow it
                 case WORD -> CONSTANT_WORDS.stream().anyMatch(token::isWord) && beginsListedValue();
                 case OTHER -> (isNumber(token) && !isColumnNumber(token)) || isBlob(token);
                 case SEMICOLON -> false;
             };
+        }
+
+        /** The lexer takes the type of PostgreSQL's {@code a::date} for a parameter. */
+        private boolean isCast(Token token) {
+            return text.startsWith("::", token.start() - 1);
+        }
+
+        /** The lexer takes the values of PostgreSQL's {@code ARRAY['a']} for a name. */
+        private boolean isArray(Token token) {
+            return text.charAt(token.start()) == '[' && before != null && before.isWord("ARRAY");
         }
 
         private boolean beginsListedValue() {

@@ -38,6 +38,14 @@ public record LeaderServices(
         Duration maxIdleHold,
         long minFreeBytes) {
 
+    /** Enough of a statement for {@link #shapeOf}. It may begin with the driver's comments, and go on for megabytes. */
+    private static final int MAX_KEPT_CHARS = 10_000;
+
+    /** Returns the part of a statement that is worth keeping for {@link #shapeOf}. */
+    public static String startOf(String sql) {
+        return sql.substring(0, Math.min(sql.length(), MAX_KEPT_CHARS));
+    }
+
     /** Returns a statement as operators and other users may see it. */
     public String shapeOf(String sql) {
         return StatementShape.of(sql, machine.analyzer()::isInSchema).sql();

@@ -53,8 +53,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeaderTransaction implements GroupCommit.Candidate {
 
-    private static final int MAX_SHOWN_CHARS = 500;
-
     /** A statement's wait for others. Completing {@code wakeUp} ends it. */
     public record Wait(WaitReason reason, long sinceNanos, CompletableFuture<?> wakeUp) {}
 
@@ -526,7 +524,7 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
     }
 
     void setStatement(String sql) {
-        statement = sql.substring(0, Math.min(sql.length(), MAX_SHOWN_CHARS));
+        statement = LeaderServices.startOf(sql);
     }
 
     public Optional<Wait> currentWait() {

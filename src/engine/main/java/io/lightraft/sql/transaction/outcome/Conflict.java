@@ -2,8 +2,8 @@ package io.lightraft.sql.transaction.outcome;
 
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.Token;
+import io.lightraft.sql.text.WrittenSql;
 import org.springframework.util.StringUtils;
 
 /**
@@ -70,6 +70,6 @@ public record Conflict(String cause, String statement) {
     private String describe() {
         return statement.isEmpty()
                 ? cause
-                : cause + ": " + StringUtils.truncate(SqlText.parse(statement).shown(), MAX_SHOWN_CHARS);
+                : cause + ": " + StringUtils.truncate(WrittenSql.of(statement).shown(), MAX_SHOWN_CHARS);
     }
 }
