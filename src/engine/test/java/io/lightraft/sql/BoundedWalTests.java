@@ -196,6 +196,26 @@ class BoundedWalTests {
     }
 
     @Test
+    void whatWasAppliedBeforeARestartIsDurableThoughNoCheckpointCompletesOnDemand() {
+        Report first = new Report(REPORT, PATIENT).running();
+        makeOverdue();
+        node.machine.afterResults();
+        long beforeRestart = node.machine.appliedIndex();
+        awaitHeldBack(Kind.QUERY);
+        Report second = new Report(REPORT, PATIENT).waiting();
+        assertThat(node.machine.durableIndex()).isZero();
+
+        first.end();
+        second.running();
+        assertLogStartsOver();
+        node.machine.afterResults();
+
+        assertThat(node.machine.makeDurable()).isFalse();
+        assertThat(node.machine.durableIndex()).isEqualTo(beforeRestart);
+        second.end();
+    }
+
+    @Test
     void oneLargeWriteHoldsNobodyBack() {
         writer.run("INSERT INTO t(a) SELECT randomblob(7000000) FROM json_each('[1,2,3,4,5,6,7,8,9]')");
         writer.run("UPDATE t SET a = 1 WHERE id = 1");

@@ -29,4 +29,9 @@ record ReceivingStateFile(StateFile state, StateRecord record) implements StateF
     public boolean makeDurable() {
         return state.makeDurable();
     }
+
+    @Override
+    public long durableIndex() {
+        return state.durableIndex();
+    }
 }

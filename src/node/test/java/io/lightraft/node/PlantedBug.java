@@ -121,9 +121,7 @@ enum PlantedBug {
             "            log.installSnapshot(metadata);",
             "log.installSnapshot(new SnapshotMetadata(metadata.confState(), metadata.index() - 1, metadata.term()));"),
     THE_LOG_IS_SHORTENED_BEFORE_THE_STATE_IS_ON_DISK(
-            "node/snapshot/LogCompaction.java",
-            "target > compactedIndex && state.makeDurable()",
-            "target > compactedIndex"),
+            "node/snapshot/LogCompaction.java", "target > compactedIndex && !state.makeDurable()", "false"),
     AN_ENTRY_IS_APPLIED_TWICE_AFTER_A_CRASH(
             "node/CoreSettings.java", "applied.index(),", "Math.max(0, applied.index() - 1),"),
     OTHERS_WRITE_UNDER_THE_WRITE_LOCK_OF_A_TRANSACTION(

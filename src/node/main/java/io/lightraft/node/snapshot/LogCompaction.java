@@ -166,7 +166,10 @@ public final class LogCompaction {
     private void compact(long wanted) {
         long mostPinned = Math.max(appliedIndex - retention.pinnedEntries(), indexOfKept(retention.pinnedBytes()));
         long target = Math.min(wanted, Math.max(pinnedIndex.getAsLong(), mostPinned));
-        if (target > compactedIndex && state.makeDurable()) {
+        if (target > compactedIndex && !state.makeDurable()) {
+            target = Math.min(target, state.durableIndex()); // under steady reads, it may never succeed
+        }
+        if (target > compactedIndex) {
             compactedIndex = target;
             while (marks.size() > 1 && marks.getFirst().index() < target) {
                 marks.poll();

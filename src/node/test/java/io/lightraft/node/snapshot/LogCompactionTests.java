@@ -17,6 +17,8 @@ class LogCompactionTests {
     private long appliedElsewhere = 100;
     private long applied;
     private long compacted;
+    private boolean syncsOnDemand = true;
+    private long durable;
 
     private final LogCompaction compaction = new LogCompaction(
             LogRetention.ofEntries(KEPT_ENTRIES),
@@ -48,6 +50,18 @@ class LogCompactionTests {
         assertThat(compacted).isGreaterThan(370);
     }
 
+    @Test
+    void besideSteadyReadsItDropsWhatIsOnDiskAnyway() {
+        worthACopy = 0;
+        syncsOnDemand = false;
+        applyMebibytesUpTo(200);
+        assertThat(compacted).isZero();
+
+        durable = 150;
+        applyMebibytesUpTo(400);
+        assertThat(compacted).isEqualTo(150);
+    }
+
     private void applyMebibytesUpTo(long index) {
         compaction.keepForAbsent(() -> appliedElsewhere);
         while (applied < index) {
@@ -65,7 +79,12 @@ class LogCompactionTests {
 
         @Override
         public boolean makeDurable() {
-            return true;
+            return syncsOnDemand;
+        }
+
+        @Override
+        public long durableIndex() {
+            return durable;
         }
 
         @Override

@@ -27,11 +27,12 @@ import io.lightraft.sql.connection.BackgroundCheckpoint;
 import io.lightraft.sql.connection.BackgroundCheckpoint.Turn;
 import io.lightraft.sql.connection.BackgroundSync;
 import io.lightraft.sql.connection.ClusterLimits;
+import io.lightraft.sql.connection.DurableIndex;
 import io.lightraft.sql.connection.FileUser;
 import io.lightraft.sql.connection.NodeFault;
 import io.lightraft.sql.connection.SqliteConnections;
-import io.lightraft.sql.connection.WorkMeter;
 import io.lightraft.sql.connection.WalRestart;
+import io.lightraft.sql.connection.WorkMeter;
 import io.lightraft.sql.connection.WriteAheadLog;
 import io.lightraft.sql.connection.WriteGate;
 import io.lightraft.sql.function.MathFingerprint;
@@ -78,6 +79,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     private final BackgroundSync backgroundSync;
     private final BackgroundCheckpoint backgroundCheckpoint;
     private final WalRestart walRestart;
+    private final DurableIndex durable = new DurableIndex();
     private final StatementAnalyzer analyzer;
     private final PendingWrites pendingWrites;
     private volatile Runnable onApplied = () -> {};
@@ -101,6 +103,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
         database.addUser(backgroundCheckpoint);
         walRestart = new WalRestart(applier.writeAheadLog(), database.file(), database::limits, gate);
         database.addUser(walRestart);
+        database.addUser(durable);
     }
 
     /**
@@ -373,7 +376,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     /** Checkpoints without the write gate, so that transactions go on meanwhile. */
     @Override
     public void afterResults() {
-        long frames = WriteAheadLog.pendingFrames(database.writer());
+        long frames = durable.observe(database.writer(), appliedIndex());
         Turn turn = backgroundSync.hasFailed() ? Turn.REMAINDER : backgroundCheckpoint.startIfDue(frames, limits());
         if (turn == Turn.REMAINDER || (turn == Turn.USUAL && frames >= WriteAheadLog.FRAMES_PER_CHECKPOINT)) {
             makeDurable();
@@ -506,6 +509,11 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
         } finally {
             openingLock().unlock();
         }
+    }
+
+    @Override
+    public long durableIndex() {
+        return durable.get();
     }
 
     @Override

@@ -50,6 +50,14 @@ public interface StateFile {
      */
     boolean makeDurable();
 
+    /**
+     * Returns an index up to which the applied entries are on disk anyway, for when {@link #makeDurable} has failed. Called
+     * like that.
+     */
+    default long durableIndex() {
+        return 0;
+    }
+
     /** Returns how many bytes of log are worth keeping so that an absent follower needs no copy of this file. */
     default long bytesWorthACopy() {
         return 0;
