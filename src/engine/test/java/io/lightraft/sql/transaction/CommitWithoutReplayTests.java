@@ -175,6 +175,20 @@ class CommitWithoutReplayTests {
         }
     }
 
+    /** A child that came before its parent has not locked it, so not even locks that have all held protect that key. */
+    @Test
+    void itCannotRemoveAParentThatHasGotAChildWithoutALock() {
+        try (ScriptedLeader leader = RandomSchedule.newLeader(directory)) {
+            leader.client("CREATE TABLE early(code REFERENCES parent(code))");
+            Client child = leader.client(BEGIN, "PRAGMA defer_foreign_keys = 1", "INSERT INTO early VALUES(77)");
+            leader.client(BEGIN, "INSERT INTO parent(id, code) VALUES(9, 77)", "COMMIT");
+            Client removal = leader.client(BEGIN, "DELETE FROM parent WHERE id = 9");
+            child.run("COMMIT");
+
+            assertThat(removal.ask("COMMIT")).startsWith(Answer.CONFLICT);
+        }
+    }
+
     @Test
     void aRowidThatWasTakenWithoutALockFailsItAlone() {
         aWriteThatIgnoresItsLocksFailsItAlone(

@@ -16,9 +16,11 @@ final class NewOrphanCheck implements ForeignKeyCheck {
 
     /**
      * @param commits false on the leader, whose writes are rolled back
-     * @param checksImmediateKeys false if the leader's locks have kept them valid since SQLite checked them there
+     * @param checksNewChildren whether it looks up their parents even for immediate keys. The leader's locks may have kept
+     *     those since SQLite found them. Removed parents are always checked: a child that was written with foreign keys off
+     *     or deferred may not have locked its parent
      */
-    record Setup(boolean commits, boolean checksImmediateKeys, PrivateSchema.Interlude interlude) {}
+    record Setup(boolean commits, boolean checksNewChildren, PrivateSchema.Interlude interlude) {}
 
     /** Each of its rows adds one to SQLite's own count of violations. */
     private static final String ORPHANS = SqlText.RESERVED_PREFIX + "_orphans";
@@ -71,7 +73,7 @@ final class NewOrphanCheck implements ForeignKeyCheck {
             throws SQLException, IOException {
         ForeignKeyQueries key = link.queries();
         boolean isDeferred = defersAll || key.mayBeDeferred();
-        if (!isDeferred && !setup.checksImmediateKeys) {
+        if (!isDeferred && kind != Kind.PARENT_REMOVED && !setup.checksNewChildren) {
             return;
         }
         List<@Nullable Object> values = StoredTable.keyOnlyIn(row, otherSide, link.positions());

@@ -1,7 +1,5 @@
 package io.lightraft.sql.transaction.leader;
 
-import io.lightraft.sql.transaction.report.LockReason;
-
 import io.lightraft.node.api.Leadership;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.WriteLock;
