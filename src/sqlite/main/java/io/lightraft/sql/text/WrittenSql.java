@@ -78,7 +78,9 @@ public record WrittenSql(Author author, String text, String sent) {
         Matcher comment = DRIVERS_COMMENT.matcher(sql);
         List<Token> start = SqlLexer.tokens(sql, 0, 2);
         if (start.size() == 2) {
-            comment.region(start.get(0).end(), start.get(1).start());
+            int gapStart = start.get(0).end();
+            int gapEnd = start.get(1).start();
+            comment.region(gapStart, gapEnd);
             while (comment.find()) {
                 if (comment.group("own") != null || comment.group("kind") != null) {
                     return sql.substring(0, comment.start()) + sql.substring(comment.end());
