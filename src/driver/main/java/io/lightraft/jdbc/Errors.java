@@ -71,7 +71,8 @@ final class Errors {
     static boolean isUnknownSql(SQLException e) {
         String message = String.valueOf(e.getMessage());
         return isSyntaxError(e)
-                || Stream.of("no such function", "unrecognized token").anyMatch(message::contains);
+                || Stream.of("no such function", "unrecognized token", "no such table: unnest")
+                        .anyMatch(message::contains);
     }
 
     /** Whether a node has refused a statement because it was rewritten for another schema. */

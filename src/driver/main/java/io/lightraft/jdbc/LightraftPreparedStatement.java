@@ -5,6 +5,7 @@ import io.lightraft.jdbc.hrana.Column;
 import io.lightraft.jdbc.metadata.ColumnsMetaData;
 import io.lightraft.jdbc.metadata.ParametersMetaData;
 import io.lightraft.jdbc.postgres.Compatibility.Translated;
+import io.lightraft.jdbc.postgres.Untranslated;
 import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.value.DecimalScales;
 import io.lightraft.jdbc.value.DeclaredType;
@@ -70,7 +71,12 @@ final class LightraftPreparedStatement extends LightraftStatement implements Pre
         List<Argument> given = new ArrayList<>(arguments.length);
         for (Argument argument : arguments) {
             if (argument == null) {
-                throw new SQLException("Parameter " + (given.size() + 1) + " is not set.", SqlStates.WRONG_PARAMETERS);
+                SQLException missing = new SQLException(
+                        "Parameter " + (given.size() + 1) + " is not set.", SqlStates.WRONG_PARAMETERS);
+                // PostgreSQL's driver takes ?? for the operator ? of JSON.
+                throw connection.compatibility.isPresent() && sql.text().contains("??")
+                        ? Untranslated.explain(missing, sql.text())
+                        : missing;
             }
             given.add(argument);
         }

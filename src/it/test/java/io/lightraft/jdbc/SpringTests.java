@@ -53,6 +53,26 @@ class SpringTests {
     }
 
     @Test
+    void whatIsLeftOfTheEarlierDatabaseIsReplaced() {
+        String driver = "spring.datasource.driver-class-name";
+        String locations = "spring.flyway.locations";
+        Map<String, Object> application = Map.of(
+                "spring.datasource.url",
+                "jdbc:lightraft://db1:4001/?compatibility=postgresql",
+                driver,
+                "org.postgresql.Driver",
+                locations + "[0]",
+                "db/common",
+                locations + "[1]",
+                "db/{vendor}");
+
+        assertThat(property(driver, application)).isEqualTo(Driver.class.getName());
+        assertThat(property(locations, application)).isEqualTo("db/common,db/postgresql");
+        assertThat(property(driver, Map.of("spring.datasource.url", "jdbc:h2:mem:", driver, "org.h2.Driver")))
+                .isEqualTo("org.h2.Driver");
+    }
+
+    @Test
     void theUrlIsTheOnlySetting() {
         assertThat(driver("jdbc:lightraft://db1:4001/")).isEqualTo(Driver.class.getName());
         assertThat(driver("jdbc:lightraft://${place}/")).isEqualTo(Driver.class.getName());

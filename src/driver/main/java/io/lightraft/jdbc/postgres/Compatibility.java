@@ -198,6 +198,8 @@ public final class Compatibility {
         for (int number : usual.jsonParameters) {
             if (values.apply(number) instanceof String text && JsonTexts.spellsNoString(text)) {
                 parameterTypes.put(number, DataType.TEXT);
+            } else if (values.apply(number) instanceof Boolean) {
+                parameterTypes.put(number, DataType.BOOLEAN);
             }
         }
         Map<Integer, Object> castValues = new HashMap<>();

@@ -79,7 +79,7 @@ final class DataStatement implements Expressions.Context {
     /** The parameters on whose types the SQL depends: in sums, beside dates, and in values that become integers. */
     final Set<Integer> typedParameters = new HashSet<>();
 
-    /** The parameters that are compared with what {@code ->>} gives. */
+    /** The parameters that become JSON, or are compared with what {@code ->>} gives. */
     final Set<Integer> jsonParameters = new HashSet<>();
 
     /** The parameters in WITH and in the subqueries of FROM that aren't among those yet. */
@@ -466,6 +466,12 @@ final class DataStatement implements Expressions.Context {
     @Override
     public void dependsOnType(Expression value) throws SQLException {
         noteParameters(List.of(value));
+    }
+
+    @Override
+    public void becomesJson(Parameter parameter) {
+        typedParameters.add(parameter.number());
+        jsonParameters.add(parameter.number());
     }
 
     @Override

@@ -85,6 +85,9 @@ final class Expressions {
         /** Notes that the SQL depends on the types of the parameters that make a value's type unknown. */
         default void dependsOnType(Expression value) throws SQLException {}
 
+        /** Notes that the SQL depends on whether a parameter is a boolean, a number or a text. */
+        default void becomesJson(Parameter parameter) {}
+
         /** Whether a parameter's value is a text that {@link JsonTexts#spellsNoString}. */
         default boolean spellsNoString(Parameter parameter) {
             return false;
@@ -599,6 +602,11 @@ final class Expressions {
                     && casts.spells(text.value(), type);
             if (isMoment && !context.mayBeIndexed(whole)) {
                 out.replace(choice, casts.convert(value(choice.bare()), type));
+            } else if (type.is(Kind.ARRAY)
+                    && choice instanceof Literal empty
+                    && empty.value().equals("{}")
+                    && !context.mayBeIndexed(whole)) {
+                out.replace(choice, casts.assign(value(choice), type));
             } else if (isTruth || type.is(Kind.TIMESTAMP) || (type.is(Kind.BYTES) && !context.mayBeIndexed(whole))) {
                 out.replace(choice, casts.assign(value(choice), type));
             }

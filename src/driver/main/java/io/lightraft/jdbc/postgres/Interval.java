@@ -83,6 +83,10 @@ record Interval(List<Part> parts) {
         return Optional.of(new Part(0, BigDecimal.valueOf(seconds), ONCE));
     }
 
+    static boolean isUnit(String name) {
+        return of(ONCE, name).isPresent();
+    }
+
     /** Returns a number of units, such as {@code days}. */
     static Optional<Interval> of(Fragment number, String unit) {
         return unit(unit.strip().toLowerCase(Locale.ROOT)).map(one -> new Interval(List.of(one)).times(number));

@@ -11,6 +11,7 @@ import io.lightraft.jdbc.syntax.Expression.Row;
 import io.lightraft.jdbc.syntax.Expression.Unary;
 import io.lightraft.jdbc.syntax.Fragment;
 import io.lightraft.jdbc.syntax.Syntax;
+import io.lightraft.jdbc.syntax.Syntax.Item;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.util.IdentityHashMap;
@@ -52,8 +53,14 @@ final class Intervals {
                 .orElseThrow(() -> expressions.refusal(whole, "Use an interval here, as in INTERVAL '1 day 2 hours'."));
     }
 
-    /** Refuses a node that has left an interval among its operands. */
-    void requireTaken(Syntax node) throws Refusal {
+    /** Refuses a node that has left an interval among its operands, unless it sorts by that. */
+    void requireTaken(Syntax node) throws SQLException {
+        if (node instanceof Item item
+                && has(item.value())
+                && expressions.tree.sortTerms().stream()
+                        .anyMatch(term -> term.item().span().equals(item.span()))) {
+            compare(item.value(), List.of(item.value()));
+        }
         boolean passesOn = node instanceof Row row && row.items().size() == 1;
         for (Syntax child : waiting.isEmpty() || passesOn ? List.<Syntax>of() : node.children()) {
             if (child instanceof Expression value && has(value)) {
@@ -66,7 +73,7 @@ final class Intervals {
 
     /** Notes {@code n || ' days'}, before its operands become texts. */
     void noteConcatenation(Binary joined) throws SQLException {
-        if (joined.right() instanceof Literal unit) {
+        if (joined.right() instanceof Literal unit && Interval.isUnit(unit.value())) {
             Interval.of(expressions.out.fragment(joined.left()), unit.value())
                     .ifPresent(interval -> spelled.put(joined, interval));
         }

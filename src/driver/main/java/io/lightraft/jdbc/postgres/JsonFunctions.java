@@ -1,8 +1,10 @@
 package io.lightraft.jdbc.postgres;
 
+import io.lightraft.jdbc.postgres.DataType.Kind;
 import io.lightraft.jdbc.syntax.Expression;
 import io.lightraft.jdbc.syntax.Expression.Call;
 import io.lightraft.jdbc.syntax.Expression.Literal;
+import io.lightraft.jdbc.syntax.Expression.Parameter;
 import io.lightraft.jdbc.syntax.Expression.Reference;
 import io.lightraft.jdbc.syntax.Fragment;
 import io.lightraft.jdbc.syntax.Names;
@@ -68,6 +70,22 @@ final class JsonFunctions {
         call.replace(typed(joined('[', elements, ", ", ']')));
     }
 
+    static void toJson(Invocation call) throws SQLException {
+        boolean staysNull = columnsOf(call, call.argument(0)).isEmpty()
+                && !call.value(0).type().is(Kind.JSON);
+        String json = call.value(0).type().is(Kind.JSON) ? call.value(0).sql() : json(call, call.argument(0));
+        call.replace(typed(staysNull ? "nullif(" + json + ", 'null')" : json));
+    }
+
+    /** SQLite's function of this name takes a path such as {@code $.a}, and gives bytes. */
+    static void refusePath(Invocation call) throws SQLException {
+        if (call.count() > 1
+                && call.value(1).text().filter(path -> path.startsWith("{")).isPresent()) {
+            throw call.refusal("Write json_set(doc, '$.key', json(value)).");
+        }
+        call.keep();
+    }
+
     /** Each element brings its own space, because SQLite takes no separator with DISTINCT. */
     static void aggregate(Invocation call) throws SQLException {
         boolean breaksLines = call.function().equals("JSON_AGG")
@@ -125,6 +143,9 @@ final class JsonFunctions {
         }
         if (!entries.isEmpty()) {
             return "(" + object(entries, ":", ",") + ")";
+        }
+        if (value.bare() instanceof Parameter parameter) {
+            expressions.context.becomesJson(parameter);
         }
         boolean isText = expressions.jsonTexts.convert(value);
         return json(

@@ -4,10 +4,11 @@ import io.lightraft.jdbc.postgres.DataType.Kind;
 import io.lightraft.jdbc.syntax.Expression;
 import io.lightraft.jdbc.syntax.Expression.Binary;
 import io.lightraft.jdbc.syntax.Expression.Call;
+import io.lightraft.jdbc.syntax.Expression.Case;
 import io.lightraft.jdbc.syntax.Expression.Cast;
+import io.lightraft.jdbc.syntax.Expression.Like;
 import io.lightraft.jdbc.syntax.Expression.Literal;
 import io.lightraft.jdbc.syntax.Expression.Parameter;
-import io.lightraft.jdbc.syntax.Expression.Row;
 import io.lightraft.jdbc.syntax.Fragment;
 import io.lightraft.jdbc.syntax.Rewriter;
 import io.lightraft.jdbc.syntax.Span;
@@ -74,7 +75,7 @@ final class JsonTexts {
         return !extractions.isEmpty();
     }
 
-    /** Converts what a node selects, or makes a text of. Call it before the node is rewritten. */
+    /** Converts what a node takes, unless it compares or computes with it, or an index has it. Call it before the node is rewritten. */
     void convertWithin(Syntax node) throws SQLException {
         List<Syntax> children = node.children();
         if (children.stream()
@@ -82,16 +83,23 @@ final class JsonTexts {
                         child instanceof Expression value && !extractions(value).isEmpty())) {
             return;
         }
+        List<? extends Syntax> texts = List.of();
+        if (node instanceof Case choice) {
+            texts = choice.results();
+        } else if (node instanceof Item
+                || node instanceof Like
+                || (node instanceof Call call && !call.function().matches("COALESCE|NULLIF"))) {
+            texts = children;
+        } else if (node instanceof Cast || node instanceof Binary) {
+            texts = expressions.types.of((Expression) node).is(Kind.TEXT) ? children : texts;
+        }
         boolean isSelected = node instanceof Item item
                 && expressions.tree.sortTerms().stream()
                         .noneMatch(term -> term.item().span().equals(item.span()));
-        boolean makesText = node instanceof Expression whole
-                && !(whole instanceof Row)
-                && extractions(whole).isEmpty()
-                && expressions.types.of(whole).is(Kind.TEXT, Kind.ARRAY)
-                && !expressions.context.mayBeIndexed(whole);
-        for (Syntax child : isSelected || makesText ? children : List.<Syntax>of()) {
-            if (child instanceof Expression value) {
+        for (Syntax text : texts) {
+            if (text instanceof Expression value
+                    && (isSelected
+                            || !expressions.context.mayBeIndexed(node instanceof Expression whole ? whole : value))) {
                 convert(value);
             }
         }

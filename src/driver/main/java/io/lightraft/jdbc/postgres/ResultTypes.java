@@ -3,6 +3,7 @@ package io.lightraft.jdbc.postgres;
 import io.lightraft.jdbc.keys.TableKeys;
 import io.lightraft.jdbc.postgres.Types.Typed;
 import io.lightraft.jdbc.syntax.Expression;
+import io.lightraft.jdbc.syntax.Expression.Binary;
 import io.lightraft.jdbc.syntax.Expression.Call;
 import io.lightraft.jdbc.syntax.Expression.Reference;
 import io.lightraft.jdbc.syntax.Names;
@@ -13,7 +14,9 @@ import io.lightraft.jdbc.text.TableColumn;
 import io.lightraft.jdbc.value.CompatibilityMode;
 import io.lightraft.jdbc.value.DeclaredType;
 import java.sql.SQLException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,13 +72,32 @@ record ResultTypes(String sql, Map<Integer, DataType> parameters, CompatibilityM
             case DECIMAL ->
                 typed.places().isPresent() ? DeclaredType.ofScale(typed.places().getAsInt()) : DataType.NUMERIC.size();
             case INTEGER ->
-                (Types.isLong(type) || isBigserial(binding.bases().of(column)) ? DataType.BIGINT : DataType.UNKNOWN)
-                        .size();
+                (Types.isLong(type) || hasBigserial(binding, column) ? DataType.BIGINT : DataType.UNKNOWN).size();
             case UUID -> mode.isPostgresql15() ? DeclaredType.UUID_OBJECT : DataType.UNKNOWN.size();
             case UNKNOWN -> (adds(column) ? DataType.BIGINT : type).size();
             case ARRAY -> ofArray(binding, column);
             default -> DataType.UNKNOWN.size();
         };
+    }
+
+    /** Whether an integer is such a key, or is computed from one by arithmetic. */
+    private boolean hasBigserial(Binding binding, Names.Column column) throws SQLException {
+        if (!mode.isPostgresql15()) {
+            return false;
+        }
+        for (Names.Origin origin : column.origins()) {
+            Deque<Expression> operands =
+                    new ArrayDeque<>(origin instanceof Names.Selected selected ? List.of(selected.value()) : List.of());
+            while (!operands.isEmpty()) {
+                Expression operand = operands.pop().bare();
+                if (operand instanceof Binary operation && operation.isArithmetic()) {
+                    operands.addAll(List.of(operation.left(), operation.right()));
+                } else if (isBigserial(binding.bases().of(operand))) {
+                    return true;
+                }
+            }
+        }
+        return isBigserial(binding.bases().of(column));
     }
 
     /** A generated key counts as one unless it is known to be a {@code serial}. */

@@ -104,6 +104,8 @@ final class Signatures {
         row("JSON_AGG JSONB_AGG", DataType.JSON, JsonFunctions::aggregate);
         row("JSON_BUILD_OBJECT JSONB_BUILD_OBJECT", DataType.JSON, JsonFunctions::buildObject);
         row("JSON_BUILD_ARRAY JSONB_BUILD_ARRAY", DataType.JSON, JsonFunctions::buildArray);
+        row("TO_JSON ROW_TO_JSON", DataType.JSON, JsonFunctions::toJson);
+        row("JSONB_SET JSONB_INSERT", DataType.UNKNOWN, JsonFunctions::refusePath);
         row("JSON_ARRAY JSON_OBJECT JSON_GROUP_ARRAY", DataType.UNKNOWN, JsonFunctions::addOffsets);
         row("GENERATE_SERIES", Series::typeOf, call -> call.expressions().series.translate(call));
 

@@ -1,6 +1,7 @@
 package io.lightraft.jdbc.postgres;
 
 import io.lightraft.jdbc.postgres.DataType.Kind;
+import io.lightraft.jdbc.syntax.Expression.Binary;
 import io.lightraft.jdbc.syntax.Expression.Literal;
 import io.lightraft.jdbc.syntax.Fragment;
 import java.sql.SQLException;
@@ -29,6 +30,10 @@ final class TimeFunctions {
             "year", "substr($1, 1, 10), 'start of year'"));
 
     static final String QUARTER = "((substr($1, 6, 2) + 2) / 3)";
+
+    /** By field, what takes it from the seconds between two timestamps. Other intervals don't carry hours over to days. */
+    private static final Map<String, String> OF_DIFFERENCE =
+            Map.of("day", " / 86400", "hour", " % 86400 / 3600", "minute", " % 3600 / 60");
 
     private TimeFunctions() {}
 
@@ -71,6 +76,10 @@ final class TimeFunctions {
         Intervals intervals = call.expressions().intervals;
         if (intervals.has(call.argument(1)) && name.equals("epoch")) {
             return "CAST(" + intervals.take(call.argument(1)).orElseThrow().epoch() + " AS NUMERIC)";
+        } else if (intervals.has(call.argument(1)) && OF_DIFFERENCE.containsKey(name) && isDifference(call)) {
+            Fragment seconds = intervals.take(call.argument(1)).orElseThrow().length();
+            return seconds.in("CAST(CAST($1 AS INTEGER)" + OF_DIFFERENCE.get(name) + " AS NUMERIC)")
+                    .sql();
         } else if (intervals.has(call.argument(1))) {
             throw call.refusal("Of an interval, extract the epoch, and divide those seconds.");
         }
@@ -87,5 +96,10 @@ final class TimeFunctions {
             return "CAST(strftime('" + FIELDS.get(name) + "', " + moment.operand() + ") AS NUMERIC)";
         }
         throw call.refusal("Write CAST(strftime(format, x) AS integer), or unixepoch(x).");
+    }
+
+    private static boolean isDifference(Invocation call) throws SQLException {
+        return call.argument(1).bare() instanceof Binary difference
+                && call.expressions().types.of(difference.right()).isTemporal();
     }
 }

@@ -91,7 +91,7 @@ public sealed interface Syntax
     /** A term of an ORDER BY, also of a window's or an aggregate's. */
     record SortTerm(Item item, boolean isDescending, boolean placesNulls) {}
 
-    /** @param span from DISTINCT to the closing parenthesis */
+    /** The keys of DISTINCT ON. The span begins at DISTINCT. */
     record DistinctOn(Span span, List<Expression> keys) {}
 
     /** A query of a WITH clause. */

@@ -5,7 +5,7 @@ import io.lightraft.jdbc.syntax.Names;
 import io.lightraft.jdbc.syntax.ParameterNumbers;
 import io.lightraft.jdbc.syntax.SqlScanner;
 import io.lightraft.jdbc.syntax.SyntaxTree;
-import java.lang.ref.SoftReference;
+import java.lang.ref.WeakReference;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,8 +57,8 @@ public final class ParsedSql {
     private volatile @Nullable Set<String> tables;
     private volatile @Nullable Set<Integer> storedParameters;
 
-    /** The references are soft, because a tree is many times as large as its text. */
-    private final Map<Dialect, SoftReference<Optional<SyntaxTree>>> trees = new ConcurrentHashMap<>();
+    /** The references are weak: a tree is many times as large as its text, and only its translation needs it. */
+    private final Map<Dialect, WeakReference<Optional<SyntaxTree>>> trees = new ConcurrentHashMap<>();
 
     /** The text with its comparisons rewritten, by the kinds of the parameters. */
     private final Map<List<Comparisons.Kind>, String> comparing = new ConcurrentHashMap<>();
@@ -108,13 +108,13 @@ public final class ParsedSql {
 
     /** The tree of one statement, which all that work on this text share; see {@link SyntaxTree#parse}. */
     public Optional<SyntaxTree> tree(Dialect dialect) throws SQLException {
-        SoftReference<Optional<SyntaxTree>> kept = trees.get(dialect);
+        WeakReference<Optional<SyntaxTree>> kept = trees.get(dialect);
         Optional<SyntaxTree> known = kept == null ? null : kept.get();
         if (known != null) {
             return known;
         }
         Optional<SyntaxTree> tree = SyntaxTree.parse(text, dialect);
-        trees.put(dialect, new SoftReference<>(tree));
+        trees.put(dialect, new WeakReference<>(tree));
         return tree;
     }
 

@@ -129,6 +129,12 @@ class PostgresValuesTests {
     }
 
     @Test
+    void aParameterKeepsItsTypeInJson() {
+        assertThat(column("SELECT json_build_array(?, ?, ?, ?)", true, new BigDecimal("1.50"), "2", 3))
+                .containsExactly("[true, 1.50, \"2\", 3]");
+    }
+
+    @Test
     void deleteWithUsingJoinsItsTables() {
         db.execute("CREATE TABLE t(id int PRIMARY KEY, mail text)");
 
