@@ -112,9 +112,8 @@ final class Dependents {
         Set<String> labels = new HashSet<>(Set.of(SqlNames.upper(column)));
         for (Names.Column result : view.names.columns(tree.root())) {
             for (Names.Origin origin : result.origins()) {
-                if (origin instanceof Names.Selected value
-                        ? uses(value.value(), column)
-                        : SqlNames.same(((Names.Stored) origin).column(), column)) {
+                if ((origin instanceof Names.Selected value && uses(value.value(), column))
+                        || (origin instanceof Names.Stored stored && SqlNames.same(stored.column(), column))) {
                     labels.add(SqlNames.upper(result.name()));
                 }
             }

@@ -239,7 +239,7 @@ public record DateTimes(ZoneId zone, boolean asMillis) {
 
     public @Nullable Timestamp timestamp(@Nullable Object value, @Nullable Calendar calendar) throws SQLException {
         if ("infinity".equals(value) || "-infinity".equals(value)) {
-            return new Timestamp(value.equals("infinity") ? Long.MAX_VALUE : Long.MIN_VALUE);
+            return new Timestamp("infinity".equals(value) ? Long.MAX_VALUE : Long.MIN_VALUE);
         }
         Instant instant = instant(value, calendar);
         return instant == null ? null : Timestamp.from(instant);
