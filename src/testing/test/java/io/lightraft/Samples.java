@@ -4,6 +4,7 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -23,8 +24,9 @@ public final class Samples {
     }
 
     private static Object of(Type type) {
-        if (type instanceof ParameterizedType list) {
-            return List.of(of(list.getActualTypeArguments()[0]));
+        if (type instanceof ParameterizedType container) {
+            Object element = of(container.getActualTypeArguments()[0]);
+            return container.getRawType() == Optional.class ? Optional.of(element) : List.of(element);
         }
         Class<?> kind = (Class<?>) type;
         if (kind.isEnum()) {

@@ -33,7 +33,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** Applies one entry of the log to the database, within an open transaction. Confined to the apply worker. */
@@ -354,8 +353,7 @@ final class EntryRunner {
     private DroppedWrites droppedAfter(
             AppliedState before, DecodedEntry work, List<StatementResult> results, long hash) {
         if (recordsDroppedWrites()) {
-            OptionalLong mark = WriteMarks.ofDropped(work, results);
-            return mark.isPresent() ? before.dropped().plus(mark.getAsLong()) : before.dropped();
+            return WriteMarks.add(before.dropped(), work, results);
         }
         boolean beginsRecord =
                 work.command() instanceof Command.RaiseRules raise && new Rules(raise.version()).recordsDroppedWrites();

@@ -7,7 +7,7 @@ import io.lightraft.sql.table.RunningHash;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** Computes the marks of {@link DroppedWrites}. They are stored, and so part of the rules. */
+/** Adds an entry to the {@link DroppedWrites}. Those are stored, so this is part of the rules. */
 final class WriteMarks {
 
     private static final long FAILED = 1;
@@ -15,18 +15,26 @@ final class WriteMarks {
 
     private WriteMarks() {}
 
-    /** Returns a hash of the entry's index and of its statements that had no effect. Empty if all had one. */
-    static OptionalLong ofDropped(DecodedEntry work, List<StatementResult> results) {
+    /** An entry's mark is a hash of its index, and of those of its statements that had no effect. */
+    static DroppedWrites add(DroppedWrites before, DecodedEntry work, List<StatementResult> results) {
         OptionalLong mark = OptionalLong.empty();
+        long furtherRows = 0;
         for (int number = 0; number < results.size(); number++) {
             StatementResult result = results.get(number);
             boolean hasFailed = result instanceof StatementResult.Failed;
-            if (hasFailed || (countsRows(work, number) && rowsOf(result) == 0)) {
+            if (!hasFailed && !countsRows(work, number)) {
+                continue;
+            }
+            long rows = hasFailed ? 0 : countsOf(result).rowsAffected();
+            if (rows > 0) {
+                furtherRows += rows - 1;
+            } else {
                 mark = OptionalLong.of(RunningHash.foldValues(
                         mark.orElse(0), work.entry().index(), (long) number, hasFailed ? FAILED : NO_ROWS));
             }
         }
-        return mark;
+        DroppedWrites after = furtherRows == 0 ? before : before.plusFurtherRows(furtherRows);
+        return mark.isPresent() ? after.plus(mark.getAsLong()) : after;
     }
 
     /** A transaction needs no such test: it fails as a whole if one of its counts differs from the leader's. */
@@ -36,9 +44,10 @@ final class WriteMarks {
                 && work.heads().get(number).countsRows();
     }
 
-    private static long rowsOf(StatementResult result) {
+    /** Returns the counts of a statement that has succeeded. */
+    static StatementResult.Changed countsOf(StatementResult result) {
         return result instanceof StatementResult.Rows rows
-                ? rows.rowsAffected()
-                : ((StatementResult.Changed) result).rowsAffected();
+                ? new StatementResult.Changed(rows.rowsAffected(), rows.lastInsertRowid())
+                : (StatementResult.Changed) result;
     }
 }

@@ -245,12 +245,12 @@ class DifferingRowsTests {
     }
 
     @Test
-    void anotherNumberOfRowsIsNoDroppedWrite() throws Exception {
+    void aStatementThatChangesFewerRowsHereCountsAsDroppedInPart() throws Exception {
         start(OTHER_STOCK);
 
         applyOnBoth(Log.command(false, "DELETE FROM item WHERE stock = 5"));
 
-        assertThat(odd.runningHash()).isNotEqualTo(leader.runningHash());
-        assertThat(droppedBy(odd)).isEqualTo(droppedBy(leader));
+        assertThat(droppedBy(odd).includes(droppedBy(leader))).isTrue();
+        assertThat(droppedBy(leader).includes(droppedBy(odd))).isFalse();
     }
 }
