@@ -19,7 +19,7 @@ import java.util.Map;
  *
  * @param before the {@link HistoryDigest} of the log before the first entry
  * @param entries the entries; never empty
- * @param outcomes by index, the {@link #outcomeOf outcome} after an entry on the node that saved it. That node knows them only
+ * @param outcomes by index, a hash of an entry's results on the node that saved it. That node knows them only
  *     for recent entries, and earlier releases saved none
  */
 public record Piece(BackupOrigin origin, String before, List<Entry> entries, Map<Long, Integer> outcomes) {
@@ -34,11 +34,6 @@ public record Piece(BackupOrigin origin, String before, List<Entry> entries, Map
     public Piece {
         entries = List.copyOf(entries);
         outcomes = Map.copyOf(outcomes);
-    }
-
-    /** Shortens a running hash, which covers the results of all entries so far. */
-    public static int outcomeOf(long runningHash) {
-        return Long.hashCode(runningHash);
     }
 
     public long first() {

@@ -1,18 +1,17 @@
 package io.lightraft.backup.restore;
 
 import io.lightraft.backup.archive.Piece;
+import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.sql.apply.DetachedState;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.OptionalInt;
 
-/**
- * Compares what the entries of a restore do with what they did in the cluster. Each saved outcome covers all earlier
- * entries, so the last one decides, and the first that differs names the entry. Not thread-safe.
- */
+/** Compares what the entries of a restore do with what they did in the cluster. Not thread-safe. */
 final class OutcomeCheck {
 
     /**
-     * @param otherResult says which entry had another result than in the cluster
+     * @param otherResult names the first entry that had another result than in the cluster
      * @param otherRow names a row that was not as the leader had found it. The damage may have been the leader's
      * @param unchecked says which entries the backup has no outcome for
      */
@@ -24,60 +23,36 @@ final class OutcomeCheck {
     }
 
     private final DetachedState state;
-    private long lastEqual;
-    private long lastCompared;
-    private long lastApplied;
-    private OptionalLong firstDifferent = OptionalLong.empty();
+    private final LongSummaryStatistics unchecked = new LongSummaryStatistics();
+    private Optional<String> otherResult = Optional.empty();
 
-    /** @param copyIndex where the restore starts */
-    OutcomeCheck(DetachedState state, long copyIndex) {
+    OutcomeCheck(DetachedState state) {
         this.state = state;
-        lastEqual = copyIndex;
-        lastCompared = copyIndex;
-        lastApplied = copyIndex;
     }
 
     /** Call it for each entry, right after its batch is applied. */
-    void applied(long index, Piece piece) {
-        lastApplied = index;
-        Integer saved = piece.outcomes().get(index);
-        OptionalLong own = state.runningHashAfter(index);
-        if (saved == null || own.isEmpty()) {
+    void applied(CommittedEntry entry, Piece piece) {
+        if (entry.header() == null || otherResult.isPresent()) {
             return;
         }
-        lastCompared = index;
-        if (saved == Piece.outcomeOf(own.getAsLong())) {
-            lastEqual = index;
-            firstDifferent = OptionalLong.empty(); // the earlier outcomes came from a node that has been outvoted
-        } else if (firstDifferent.isEmpty()) {
-            firstDifferent = OptionalLong.of(index);
+        Integer saved = piece.outcomes().get(entry.index());
+        if (saved == null) {
+            unchecked.accept(entry.index());
+        } else if (!state.outcomeOf(entry.index()).equals(OptionalInt.of(saved))) {
+            otherResult = Optional.of("Entry " + entry.index()
+                    + " has another result than it had in the cluster, so writes may be missing or wrong.");
         }
     }
 
     Verdict verdict() {
-        return new Verdict(otherResult(), otherRow(), unchecked());
-    }
-
-    private Optional<String> otherResult() {
-        if (firstDifferent.isEmpty()) {
-            return Optional.empty();
-        }
-        long index = firstDifferent.getAsLong();
-        String which =
-                index == lastEqual + 1 ? "Entry " + index : "One of the entries " + (lastEqual + 1) + " to " + index;
-        return Optional.of(
-                which + " has another result than it had in the cluster, so writes may be missing or wrong.");
-    }
-
-    private Optional<String> otherRow() {
-        return state.firstDifferingRow()
-                .map(row -> "A row differs from the one that the cluster's leader had (" + row + ").");
-    }
-
-    private Optional<String> unchecked() {
-        return lastCompared == lastApplied
-                ? Optional.empty()
-                : Optional.of("Warning: the backup doesn't say what the entries " + (lastCompared + 1) + " to "
-                        + lastApplied + " did in the cluster, so their results could not be checked.");
+        return new Verdict(
+                otherResult,
+                state.firstDifferingRow()
+                        .map(row -> "A row differs from the one that the cluster's leader had (" + row + ")."),
+                unchecked.getCount() == 0
+                        ? Optional.empty()
+                        : Optional.of("Warning: the backup doesn't say what " + unchecked.getCount()
+                                + " of the entries " + unchecked.getMin() + " to " + unchecked.getMax()
+                                + " did in the cluster, so their results could not be checked."));
     }
 }

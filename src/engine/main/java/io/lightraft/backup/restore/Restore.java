@@ -199,7 +199,7 @@ public final class Restore {
             long last = Math.min(target.index(), branch.lastContiguousIndex(copy.index() + 1));
             long reached = copy.index();
             long clockMillis = start.copy().clockMillis();
-            OutcomeCheck outcomes = new OutcomeCheck(state, reached);
+            OutcomeCheck outcomes = new OutcomeCheck(state);
             boolean isBeyond = false;
             while (!isBeyond && reached < target.index()) {
                 Piece piece = history.next();
@@ -210,7 +210,7 @@ public final class Restore {
                 List<Entry> wanted = wanted(branch, piece, target);
                 isBeyond = wanted.size() < piece.entries().size();
                 apply(wanted, state, batch -> {
-                    batch.forEach(entry -> outcomes.applied(entry.index(), piece));
+                    batch.forEach(entry -> outcomes.applied(entry, piece));
                     long index = batch.get(batch.size() - 1).index();
                     progress.at(RestoreProgress.LOG, index - copy.index(), last - copy.index());
                 });

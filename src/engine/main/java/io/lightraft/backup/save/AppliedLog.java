@@ -5,7 +5,7 @@ import io.lightraft.raft.api.Entry;
 import io.lightraft.raft.log.LogStorage.CompactedException;
 import java.io.IOException;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.OptionalInt;
 
 /** The applied part of this node's log, as the backup reads it. Thread-safe. */
 public interface AppliedLog {
@@ -21,8 +21,8 @@ public interface AppliedLog {
      */
     long alteredFrom(long index);
 
-    /** Returns the hash of the results of all entries up to this one. Empty if it was applied too long ago. */
-    OptionalLong runningHashAfter(long index);
+    /** Returns a hash of an entry's results. Empty if it was applied too long ago, or before the node started. */
+    OptionalInt outcomeOf(long index);
 
     /**
      * Reads entries from {@code low} on. Returns at least one, if there is one.

@@ -170,7 +170,7 @@ final class LogSaver {
     private Progress save(List<Entry> entries, Progress before) throws IOException {
         Map<Long, Integer> outcomes = new HashMap<>();
         for (Entry entry : entries) {
-            log.runningHashAfter(entry.index()).ifPresent(hash -> outcomes.put(entry.index(), Piece.outcomeOf(hash)));
+            log.outcomeOf(entry.index()).ifPresent(outcome -> outcomes.put(entry.index(), outcome));
         }
         Piece piece = new Piece(origin.get(), digest.toString(), entries, outcomes);
         HistoryDigest after = piece.after();

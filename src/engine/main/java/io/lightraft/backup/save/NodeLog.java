@@ -6,7 +6,7 @@ import io.lightraft.raft.api.Entry;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import java.io.IOException;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.OptionalInt;
 
 /** The log of a running node, as the backup reads it. */
 record NodeLog(Replica<?> replica, DurableLog log, SqliteStateMachine state) implements AppliedLog {
@@ -27,8 +27,8 @@ record NodeLog(Replica<?> replica, DurableLog log, SqliteStateMachine state) imp
     }
 
     @Override
-    public OptionalLong runningHashAfter(long index) {
-        return state.runningHashAfter(index);
+    public OptionalInt outcomeOf(long index) {
+        return state.outcomeOf(index);
     }
 
     @Override

@@ -402,14 +402,15 @@ class RestoreTests {
     }
 
     @Test
-    void aLaterOutcomeCoversTheEntriesThatHaveNone() throws Exception {
-        cluster.savesOutcomes = false;
-        writeWhatReplaysDifferently();
-        cluster.savesOutcomes = true;
-        long last = cluster.write("INSERT INTO t VALUES(3, 'after a restart')");
+    void statisticsAboutTheClustersMembersAreNoDifference() throws Exception {
+        cluster.save();
+        cluster.changeFile("INSERT INTO _lightraft_members VALUES(0, 'a', 'b', 'c', 0), (1, 'd', 'e', 'f', 0)");
+        cluster.write("INSERT INTO t VALUES(1, 'x')", "ANALYZE");
+        cluster.write("INSERT INTO sqlite_stat4(tbl, neq) VALUES('t', '1')", "DELETE FROM sqlite_stat1");
+        cluster.write("CREATE INDEX by_b ON t(b)", "UPDATE t SET b = 'y'");
         cluster.save();
 
-        assertThatThrownBy(() -> restore(Target.NEWEST)).hasMessageContainingAll("One of the entries", "to " + last);
+        assertThat(restore(Target.NEWEST).remarks()).isEmpty();
     }
 
     @Test

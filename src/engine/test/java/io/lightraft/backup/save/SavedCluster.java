@@ -35,7 +35,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableSet;
-import java.util.OptionalLong;
+import java.util.OptionalInt;
 import java.util.Random;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -275,8 +275,8 @@ public final class SavedCluster implements AutoCloseable, AppliedLog {
     }
 
     @Override
-    public OptionalLong runningHashAfter(long index) {
-        return savesOutcomes ? state.runningHashAfter(index) : OptionalLong.empty();
+    public OptionalInt outcomeOf(long index) {
+        return savesOutcomes ? state.outcomeOf(index) : OptionalInt.empty();
     }
 
     @Override

@@ -22,6 +22,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -56,6 +57,7 @@ final class BatchApplier {
     private final WriteGate gate;
     private final WriteAheadLog writeAheadLog;
     private final RunningEntry running;
+    private final EntryOutcomes outcomes = new EntryOutcomes();
 
     /** The decoded writes that are being applied. */
     private final HeapBudget.Claim heap = HeapBudget.OF_PROCESS.claim();
@@ -98,6 +100,10 @@ final class BatchApplier {
 
     WriteAheadLog writeAheadLog() {
         return writeAheadLog;
+    }
+
+    EntryOutcomes outcomes() {
+        return outcomes;
     }
 
     /** Sets the waiter to call when the disk is full. Without one, a full disk is a failure. */
@@ -321,6 +327,10 @@ final class BatchApplier {
             attempt = transactionWithRetries(batch); // again; the statement that lost it now just fails
         }
         if (attempt instanceof Committed committed) {
+            for (int i = 0; i < batch.size(); i++) {
+                List<StatementResult> ofEntry = Objects.requireNonNullElse(committed.results.get(i), List.of());
+                outcomes.add(batch.get(i).entry().index(), EntryOutcomes.of(batch.get(i), ofEntry));
+            }
             results.addAll(committed.results);
             return;
         }

@@ -17,7 +17,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.OptionalInt;
 import java.util.UUID;
 import org.springframework.dao.DataAccessException;
 import org.sqlite.SQLiteConnection;
@@ -66,9 +66,9 @@ public final class DetachedState implements AutoCloseable {
         }
     }
 
-    /** See {@link SqliteStateMachine#runningHashAfter}. */
-    public OptionalLong runningHashAfter(long index) {
-        return machine.runningHashAfter(index);
+    /** See {@link SqliteStateMachine#outcomeOf}. */
+    public OptionalInt outcomeOf(long index) {
+        return machine.outcomeOf(index);
     }
 
     /** Describes the first row that a write set has found different from the leader's, with the index of its entry. */

@@ -19,7 +19,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -111,11 +110,6 @@ public final class SqliteHashes implements StateHashes, FileUser {
     @Override
     public synchronized @Nullable String runningHash(long index) {
         return isKept(index) ? String.format("%016x", runningHashes[slot(index)]) : null;
-    }
-
-    /** Like {@link #runningHash}, as a number. */
-    synchronized OptionalLong runningHashAfter(long index) {
-        return isKept(index) ? OptionalLong.of(runningHashes[slot(index)]) : OptionalLong.empty();
     }
 
     private boolean isKept(long index) {

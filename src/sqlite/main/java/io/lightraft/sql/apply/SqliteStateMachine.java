@@ -48,7 +48,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.OptionalLong;
+import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.locks.Lock;
 import java.util.function.BiConsumer;
@@ -342,9 +342,9 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
         return database.state().runningHash();
     }
 
-    /** Returns the {@link #runningHash} as of a recent entry. Thread-safe. */
-    public OptionalLong runningHashAfter(long index) {
-        return hashes.runningHashAfter(index);
+    /** Returns a hash of the results of a recent entry, which a restore gets too. Thread-safe. */
+    public OptionalInt outcomeOf(long index) {
+        return applier.outcomes().get(index);
     }
 
     /**
