@@ -71,6 +71,7 @@ class ConsoleConfiguration {
                 },
                 requests.writes(),
                 stateMachine.file(),
+                stateMachine::databaseBytes,
                 log::fileBytes);
     }
 

@@ -46,12 +46,14 @@ public final class NodeReporter {
     private final Supplier<Findings> findings;
     private final WriteRate writes;
     private final Path database;
+    private final LongSupplier databaseBytes;
     private final LongSupplier logBytes;
     private final Semaphore reportPermit = new Semaphore(1);
 
     /**
      * Creates the reporter of a node.
      *
+     * @param databaseBytes supplies the size of all pages, which unlike that of the file is the same after any checkpoint
      * @param logBytes supplies the total size of the log's files
      */
     public NodeReporter(
@@ -60,12 +62,14 @@ public final class NodeReporter {
             Supplier<Findings> findings,
             Latencies writes,
             Path database,
+            LongSupplier databaseBytes,
             LongSupplier logBytes) {
         this.status = status;
         this.readLease = readLease;
         this.findings = findings;
         this.writes = new WriteRate(writes, System::nanoTime);
         this.database = database;
+        this.databaseBytes = databaseBytes;
         this.logBytes = logBytes;
     }
 
@@ -115,7 +119,7 @@ public final class NodeReporter {
                 slowestMillis,
                 disk.getTotalSpace(),
                 Disks.freeBytesBeside(database),
-                database.toFile().length() + walBytes,
+                Math.max(database.toFile().length(), databaseBytes.getAsLong()) + walBytes,
                 walBytes,
                 logBytes.getAsLong(),
                 known.certificateDaysLeft(),

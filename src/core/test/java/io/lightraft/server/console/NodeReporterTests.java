@@ -46,7 +46,7 @@ class NodeReporterTests {
             return disk.join();
         };
         NodeReporter reporter = new NodeReporter(
-                () -> STATUS, () -> LeaseReport.NONE, surroundings, new Latencies(), Path.of("x"), () -> 0);
+                () -> STATUS, () -> LeaseReport.NONE, surroundings, new Latencies(), Path.of("x"), () -> 0, () -> 0);
         CompletableFuture<NodeReport> first = CompletableFuture.supplyAsync(() -> report(reporter));
         hangs.await();
         assertThatThrownBy(reporter::report).isInstanceOf(IOException.class);
@@ -59,7 +59,7 @@ class NodeReporterTests {
     void aRoleTravelsByItsNameAndOneOfALaterReleaseDoesNotSpoilTheReport() throws IOException {
         NodeReporter.Findings none = new NodeReporter.Findings(null, List.of(), null, null);
         NodeReporter reporter = new NodeReporter(
-                () -> STATUS, () -> LeaseReport.NONE, () -> none, new Latencies(), Path.of("x"), () -> 0);
+                () -> STATUS, () -> LeaseReport.NONE, () -> none, new Latencies(), Path.of("x"), () -> 0, () -> 0);
         JsonMapper json = new JsonMapper();
         String sent = json.writeValueAsString(reporter.report());
 

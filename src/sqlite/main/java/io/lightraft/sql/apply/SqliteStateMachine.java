@@ -499,10 +499,19 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
 
     /** Returns the size of the file's free pages, which later rows reuse; 0 if it can't be read. Thread-safe. */
     public long reusableBytes() {
+        return bytesOf("freelist_count");
+    }
+
+    /** Returns the size that the file has once all of the write-ahead log is in it; 0 if it can't be read. Thread-safe. */
+    public long databaseBytes() {
+        return bytesOf("page_count");
+    }
+
+    private long bytesOf(String countOfPages) {
         openingLock().lock();
         try (SQLiteConnection connection = SqliteConnections.openReadOnly(file())) {
             JdbcTemplate jdbc = SqliteConnections.jdbc(connection);
-            long pages = requireNonNull(jdbc.queryForObject("PRAGMA freelist_count", Long.class));
+            long pages = requireNonNull(jdbc.queryForObject("PRAGMA " + countOfPages, Long.class));
             return pages * requireNonNull(jdbc.queryForObject("PRAGMA page_size", Long.class));
         } catch (SQLException | DataAccessException e) {
             return 0;
