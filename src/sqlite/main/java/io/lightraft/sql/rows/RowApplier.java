@@ -1,5 +1,6 @@
 package io.lightraft.sql.rows;
 
+import io.lightraft.common.Disks;
 import io.lightraft.sql.command.Command.Transaction.Premise;
 import io.lightraft.sql.command.RowChanges;
 import io.lightraft.sql.command.Rules;
@@ -126,6 +127,9 @@ public final class RowApplier implements AutoCloseable {
                 foreignKeys.get().afterRows();
             }
         } catch (IOException e) {
+            if (Disks.freeBytesBeside(writer.file()) < Spool.MAX_BUFFER_BYTES) { // the applier waits for space then
+                throw new SQLiteException("database or disk is full", SQLiteErrorCode.SQLITE_FULL);
+            }
             throw new UncheckedIOException(e);
         } catch (SQLException e) {
             if (!SqlErrors.isDeterministic(e)) {

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** Bytes that are appended or cut off. All but the last megabyte are in a temporary file. Any thread may close it. */
 public final class Spool extends OutputStream {
 
-    private static final int MAX_BUFFER_BYTES = 1 << 20;
+    static final int MAX_BUFFER_BYTES = 1 << 20;
 
     private final Path database;
     private final WorkMeter meter;
