@@ -156,6 +156,23 @@ class FallbackTests {
     }
 
     @Test
+    void aWriteThatOlderRulesCannotLogIsReportedWithItsCause() {
+        try (ScriptedLeader leader = new ScriptedLeader(directory.resolve("db"), 8)) {
+            leader.create(SCHEMA[0], SCHEMA[1]);
+            assertFallsBack(leader, FallbackCause.OLD_RULES, "UPDATE t SET v = zeroblob(300000)");
+        }
+    }
+
+    @Test
+    void aTemporaryFileThatCannotBeCreatedIsNotTakenForTooManyRows() {
+        // The file's name is the database's with a suffix, which makes it too long.
+        try (ScriptedLeader leader = new ScriptedLeader(directory.resolve("d".repeat(230)))) {
+            leader.create(SCHEMA[0], SCHEMA[1]);
+            assertFallsBack(leader, FallbackCause.TEMPORARY_FILE, "UPDATE t SET v = zeroblob(600000)");
+        }
+    }
+
+    @Test
     void aTransactionIsCountedOnceAlsoIfItHadTheLockBefore() {
         try (ScriptedLeader leader = new ScriptedLeader(directory.resolve("db"))) {
             leader.create(SCHEMA);
