@@ -23,7 +23,6 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ConditionEvents;
-import io.lightraft.sql.LeaderWarmUp;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -385,9 +384,8 @@ class ArchitectureTests {
     }
 
     /**
-     * An application can hold several nodes, and none may affect another. There are three exceptions: the driver's
-     * connections share what they know about a cluster, Tomcat servers number themselves, and the JVM needs only one
-     * warm-up.
+     * An application can hold several nodes, and none may affect another. There are two exceptions: the driver's
+     * connections share what they know about a cluster, and Tomcat servers number themselves.
      */
     @Test
     void nodesWithinAProcessShareNoState() {
@@ -395,8 +393,6 @@ class ArchitectureTests {
                 .that()
                 .areDeclaredInClassesThat()
                 .resideOutsideOfPackages(ROOT + "jdbc..", ROOT + "common.tomcat")
-                .and()
-                .areNotDeclaredIn(LeaderWarmUp.class)
                 .should()
                 .beStatic()
                 .andShould(have(describe(

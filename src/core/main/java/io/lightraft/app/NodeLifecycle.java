@@ -8,7 +8,6 @@ import io.lightraft.node.transport.HttpTransport;
 import io.lightraft.node.transport.RpcListener;
 import io.lightraft.server.http.HttpListener;
 import io.lightraft.server.tcp.QueryListener;
-import io.lightraft.sql.LeaderWarmUp;
 import io.lightraft.sql.ReaderPool;
 import io.lightraft.sql.UnfinishedWork;
 import io.lightraft.sql.Upkeep;
@@ -36,7 +35,6 @@ final class NodeLifecycle implements SmartLifecycle {
     private final ReaderPool readers;
     private final ChangeFeed feed;
     private final Upkeep upkeep;
-    private final LeaderWarmUp warmUp;
     private final @Nullable ContinuousBackup backup;
     private volatile boolean running;
 
@@ -52,7 +50,6 @@ final class NodeLifecycle implements SmartLifecycle {
             ReaderPool readers,
             ChangeFeed feed,
             Upkeep upkeep,
-            LeaderWarmUp warmUp,
             @Nullable ContinuousBackup backup) {
         this.backup = backup;
         this.transactions = transactions;
@@ -60,7 +57,6 @@ final class NodeLifecycle implements SmartLifecycle {
         this.readers = readers;
         this.feed = feed;
         this.upkeep = upkeep;
-        this.warmUp = warmUp;
         this.transport = transport;
         this.replica = replica;
         this.rpcListener = rpcListener;
@@ -87,7 +83,6 @@ final class NodeLifecycle implements SmartLifecycle {
                 backup.start();
             }
             upkeep.start();
-            warmUp.start();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -98,7 +93,6 @@ final class NodeLifecycle implements SmartLifecycle {
         running = false;
         StopSchedule schedule = new StopSchedule(System::nanoTime);
         upkeep.stop();
-        warmUp.stop();
         if (httpListener != null) {
             httpListener.stopAccepting();
         }

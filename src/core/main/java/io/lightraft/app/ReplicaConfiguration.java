@@ -20,7 +20,6 @@ import io.lightraft.node.transport.RpcListener;
 import io.lightraft.server.http.HttpListener;
 import io.lightraft.server.tcp.QueryListener;
 import io.lightraft.sql.Database;
-import io.lightraft.sql.LeaderWarmUp;
 import io.lightraft.sql.ReaderPool;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.StatementResult;
@@ -126,7 +125,6 @@ class ReplicaConfiguration {
                 readers,
                 feed,
                 database.upkeep(),
-                new LeaderWarmUp(node.id(), replica),
                 backup);
     }
 }
