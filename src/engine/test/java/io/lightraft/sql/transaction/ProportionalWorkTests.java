@@ -88,7 +88,7 @@ class ProportionalWorkTests {
             Phase phase, Work small, Work large, Function<Work, Totals> side, String where) {
         Totals few = side.apply(small);
         Totals many = side.apply(large);
-        long moreTables = Surroundings.LARGE.tables() - Surroundings.SMALL.tables();
+        int moreTables = Surroundings.LARGE.tables() - Surroundings.SMALL.tables();
         assertThat(many.schemaLoads())
                 .as("loads, " + where)
                 .isLessThanOrEqualTo(phase == Phase.WARM ? 0 : few.schemaLoads());
