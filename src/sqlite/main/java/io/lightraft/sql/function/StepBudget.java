@@ -47,7 +47,7 @@ public final class StepBudget extends ProgressHandler {
     private BooleanSupplier stop = () -> false;
     private IntConsumer meter = steps -> {};
 
-    /** @param meter is told of all steps, counted or not */
+    /** Begins to watch a connection. The meter is told of all steps, counted or not. */
     public void attach(SQLiteConnection connection, IntConsumer meter) throws SQLException {
         this.meter = meter;
         setHandler(connection, STRIDE, this);

@@ -27,7 +27,7 @@ public final class FallbackCounts {
         this.isInSchema = isInSchema;
     }
 
-    /** @param sql is logged without its constants */
+    /** Counts a transaction, and may log its statement without the constants. */
     public synchronized void add(FallbackCause cause, String sql) {
         long total = totals.merge(cause, 1L, Long::sum);
         long nowNanos = time.nanoTime();
