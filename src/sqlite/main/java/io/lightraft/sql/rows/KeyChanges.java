@@ -36,6 +36,8 @@ final class KeyChanges implements AutoCloseable {
 
     private record KeyChange(Kind kind, Value value) {}
 
+    private static final List<Kind> KINDS = List.of(Kind.values());
+
     private final RawStatements statements;
     private final Spool spool;
     private final DataOutputStream out;
@@ -59,7 +61,7 @@ final class KeyChanges implements AutoCloseable {
         if (position == keys.size()) {
             keys.add(key);
         }
-        out.write(kind.ordinal());
+        out.write(KINDS.indexOf(kind));
         out.writeInt(position);
         ValueCodec.writeBytes(out, RowCodec.encode(values));
         changes++;
@@ -135,7 +137,7 @@ final class KeyChanges implements AutoCloseable {
     }
 
     private static KeyChange next(DataInputStream in) throws IOException {
-        Kind kind = Kind.values()[in.readByte()];
+        Kind kind = KINDS.get(in.readByte());
         return new KeyChange(kind, new Value(in.readInt(), ByteBuffer.wrap(ValueCodec.readBytes(in))));
     }
 

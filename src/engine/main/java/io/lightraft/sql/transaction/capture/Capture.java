@@ -8,6 +8,7 @@ import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.feed.RawFunction;
+import io.lightraft.sql.feed.RowCodec;
 import io.lightraft.sql.rows.PrivateSchema;
 import io.lightraft.sql.rows.Spool;
 import io.lightraft.sql.rows.StoredTable;
@@ -16,6 +17,7 @@ import io.lightraft.sql.schema.SchemaEditor;
 import io.lightraft.sql.transaction.report.FallbackCause;
 import io.lightraft.sql.transaction.rewrite.WriteText;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.Collection;
 import java.util.HashMap;
@@ -93,8 +95,8 @@ public final class Capture {
         define(HookSchema.LIFT, 0, 1, (touched, call) -> touched.liftGhost());
         define(HookSchema.SEQUENCES, 0, 0, (touched, call) -> touched.saveSequences());
         define(HookSchema.REFUSE, 0, 0, (touched, call) -> {
-            throw new CaptureRefusedException(
-                    FallbackCause.values()[((Long) Objects.requireNonNull(call.get(0))).intValue()]);
+            RowCodec.Text cause = (RowCodec.Text) Objects.requireNonNull(call.get(0));
+            throw new CaptureRefusedException(FallbackCause.valueOf(new String(cause.bytes(), StandardCharsets.UTF_8)));
         });
         schema.use(this::hooksOn);
     }

@@ -179,7 +179,7 @@ final class HookSchema {
     }
 
     private static String refusal(FallbackCause cause) {
-        return " SELECT " + REFUSE + "(" + cause.ordinal() + ");";
+        return " SELECT " + REFUSE + "(" + Token.literal(cause.name()) + ");";
     }
 
     private void addTrigger(String name, String event, String table, String rest) {
