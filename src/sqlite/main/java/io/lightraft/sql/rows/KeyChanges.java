@@ -94,12 +94,11 @@ final class KeyChanges implements AutoCloseable {
         for (long i = 0; i < changes - removedChildren && candidates < enough; i++) {
             KeyChange change = nextExcept(Kind.CHILD_REMOVED, in);
             ForeignKeyQueries key = keys.get(change.value.key);
-            if (firstRow(key.findParent(), change.value) != null) {
-                continue;
-            } else if (change.kind == Kind.ORPHAN_ADDED) {
+            boolean lacksParent = firstRow(key.findParent(), change.value) == null;
+            if (lacksParent && change.kind == Kind.ORPHAN_ADDED) {
                 added.merge(change.value, 1L, Long::sum);
                 candidates++;
-            } else if (firstRow(key.findOrphan(), change.value) != null) {
+            } else if (lacksParent && firstRow(key.findOrphan(), change.value) != null) {
                 abandoned.put(change.value, countOrphans(key, change.value));
                 candidates++;
             }

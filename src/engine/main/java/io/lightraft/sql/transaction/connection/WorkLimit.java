@@ -82,8 +82,10 @@ public final class WorkLimit implements StatementWatch.TimeLimit {
         try {
             work.close();
         } finally {
-            startNanos += time.nanoTime() - pausedNanos;
-            startCpuNanos += cpuNanos(threadId) - pausedCpuNanos;
+            long laterNanos = startNanos + time.nanoTime() - pausedNanos; // only this thread writes them
+            long laterCpuNanos = startCpuNanos + cpuNanos(threadId) - pausedCpuNanos;
+            startNanos = laterNanos;
+            startCpuNanos = laterCpuNanos;
             isPaused = false;
             RECENT.remove(); // or the next limit would count this work
         }
