@@ -59,7 +59,7 @@ public record DroppedWrites(long sum, long furtherRows, List<Long> latest) {
                 .collect(Collectors.joining(" "));
     }
 
-    /** @throws IllegalArgumentException if it is not a {@link #text} */
+    /** Reads a {@link #text}. Throws an IllegalArgumentException for anything else. */
     public static DroppedWrites parse(String text) {
         List<Long> numbers = Arrays.stream(text.split(" ", -1))
                 .map(number -> Long.parseUnsignedLong(number, HEX))

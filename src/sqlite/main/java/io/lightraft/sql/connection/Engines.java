@@ -28,7 +28,7 @@ public record Engines(String description) {
         return new Engines(registry.getOrDefault(REGISTRY_NAME, ""));
     }
 
-    /** @param engines as a {@code RaiseRules} command has them */
+    /** Returns the record for the rules and engines of a {@code RaiseRules} command. */
     public static Engines of(int rules, String engines) {
         return new Engines("rules " + rules + ", SQLite " + engines);
     }

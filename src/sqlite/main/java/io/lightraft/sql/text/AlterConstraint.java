@@ -15,6 +15,8 @@ public record AlterConstraint(Optional<String> database, String table, Action ac
     public sealed interface Action {}
 
     /**
+     * ADD CHECK.
+     *
      * @param clause the text that the table's definition gets
      * @param open the parenthesis before the condition
      */
@@ -35,7 +37,7 @@ public record AlterConstraint(Optional<String> database, String table, Action ac
 
     public record Drop(String name) implements Action {}
 
-    /** @param clause the text that the column's definition gets */
+    /** SET NOT NULL, with the text that the column's definition gets. */
     public record SetNotNull(String column, String clause) implements Action {}
 
     public record DropNotNull(String column) implements Action {}

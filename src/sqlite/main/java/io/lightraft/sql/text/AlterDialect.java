@@ -11,7 +11,7 @@ public enum AlterDialect {
 
     OF_3_55;
 
-    /** @param version of SQLite or its driver, such as {@code 3.53.4.0} */
+    /** Returns the dialect of a version of SQLite or its driver, such as {@code 3.53.4.0}. */
     public static AlterDialect of(String version) {
         String[] numbers = version.split("\\.");
         int minor = Integer.parseInt(numbers[1]);
