@@ -47,7 +47,7 @@ public final class JsonFlow {
      * @param catalog the schema that the connection has
      */
     public static boolean isIn(String sql, Connection connection, SchemaCatalog catalog) throws SQLException {
-        // Listing a long program takes longer than running it, so first look whether it can call such a function at
+        // Listing a long program takes longer than running it, so first test whether it can call such a function at
         // all.
         boolean mayTell = NAMES_TELLING.matcher(sql).find() || TELLING.stream().anyMatch(catalog::mentions);
         return mayTell && ProgramTables.of(connection, catalog, Set.of(), sql).passesJson();

@@ -202,7 +202,7 @@ public final class WriteAheadLog {
     }
 
     /**
-     * Whether the log goes on growing without a reset. One large write doesn't count, as {@link BackgroundCheckpoint}
+     * Whether the log keeps growing without a reset. One large write doesn't count, as {@link BackgroundCheckpoint}
      * deals with that. Thread-safe.
      */
     public boolean isOverdue() {
@@ -214,7 +214,7 @@ public final class WriteAheadLog {
         return log.length();
     }
 
-    /** Notes that the next write begins the log anew. */
+    /** Notes that the next write restarts the log. */
     void startsOver() {
         lastEnd = 0;
         largestBatchBytes = 0;
