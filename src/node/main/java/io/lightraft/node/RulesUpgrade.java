@@ -110,9 +110,14 @@ final class RulesUpgrade {
         return newestVersions().filter(version -> version > 0).min().orElse(rules.newest());
     }
 
-    /** The newest version that each member knows; 0 for one that has not reported it. */
+    /**
+     * The newest version that each member knows; 0 for one that has not reported it. This node counts even if it was
+     * removed, because it applies what it proposes until it has handed over.
+     */
     private IntStream newestVersions() {
-        return raft.confState().members().stream()
-                .mapToInt(id -> id == raft.id() ? rules.newest() : contacts.newestRules(id));
+        IntStream others = raft.confState().members().stream()
+                .filter(id -> id != raft.id())
+                .mapToInt(contacts::newestRules);
+        return IntStream.concat(IntStream.of(rules.newest()), others);
     }
 }

@@ -4,10 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.lightraft.node.ThreadedCluster.Node;
+import io.lightraft.node.api.UpgradePolicy;
+import io.lightraft.node.api.state.RulesVersions;
 import io.lightraft.node.storage.DurableLogOptions;
+import io.lightraft.node.transport.frame.Frame;
+import io.lightraft.raft.Raft;
+import io.lightraft.raft.api.Entry;
+import io.lightraft.raft.api.Message;
+import io.lightraft.raft.confchange.ConfChange;
+import io.lightraft.raft.confchange.ConfChange.Change;
+import io.lightraft.raft.confchange.ConfChange.Kind;
+import io.lightraft.raft.confchange.ConfChange.Transition;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,6 +61,39 @@ class RulesUpgradeTests {
                     .isEqualTo("the data need release 2, and this is 1: start the newer one");
             write(cluster);
         }
+    }
+
+    /** A removed leader still leads until it has handed over, and applies what it proposes meanwhile. */
+    @Test
+    void aRemovedLeaderProposesNoRulesThatOnlyTheOthersKnow() {
+        Simulation.scripted(1, world -> {
+            world.announceRules(RulesVersions.FIRST.newest() + 1);
+            world.runFor(400);
+            ReplicaCore<String> leader = world.anyOffice().core();
+            List<byte[]> proposed = new ArrayList<>();
+            RulesUpgrade upgrade = new RulesUpgrade(
+                    RulesVersions.FIRST,
+                    UpgradePolicy.AT_ONCE,
+                    leader.raft,
+                    leader.contacts,
+                    leader.divergence,
+                    command -> CompletableFuture.completedFuture(proposed.add(command)));
+
+            removeLeader(world, leader.raft);
+            upgrade.raiseIfAllKnow();
+
+            assertThat(proposed).isEmpty();
+        });
+    }
+
+    private static void removeLeader(Simulation world, Raft leader) {
+        ConfChange change = ConfChange.of(Transition.AUTO, List.of(new Change(Kind.REMOVE, leader.id())));
+        Entry entry = new Entry(0, 0, change.entryType(), change.encode());
+        long follower = leader.otherMembers().get(0);
+        Message.Propose proposal = new Message.Propose(follower, leader.id(), 0, List.of(entry));
+        world.network.send(world.now(), follower, leader.id(), new Frame.Raft(proposal));
+        world.runFor(100);
+        assertThat(leader.confState().members()).doesNotContain(leader.id());
     }
 
     private static void upgrade(ThreadedCluster cluster, int index) throws Exception {
