@@ -112,8 +112,7 @@ final class Dependents {
         Set<String> labels = new HashSet<>(Set.of(SqlNames.upper(column)));
         for (Names.Column result : view.names.columns(tree.root())) {
             for (Names.Origin origin : result.origins()) {
-                if ((origin instanceof Names.Selected value && uses(value.value(), column))
-                        || (origin instanceof Names.Stored stored && SqlNames.same(stored.column(), column))) {
+                if (comesFrom(origin, column)) {
                     labels.add(SqlNames.upper(result.name()));
                 }
             }
@@ -130,6 +129,15 @@ final class Dependents {
             }
         }
         return true;
+    }
+
+    private static boolean comesFrom(Names.Origin origin, String column) {
+        if (origin instanceof Names.Selected selected) {
+            return uses(selected.value(), column);
+        } else if (origin instanceof Names.Stored stored) {
+            return SqlNames.same(stored.column(), column);
+        }
+        throw new IllegalStateException("unknown origin of a column: " + origin);
     }
 
     /** Returns the expression of a CHECK or a generated column; empty for other constraints. */
