@@ -20,7 +20,7 @@
   <!-- Empty, or Spring Boot's licence would be inherited. -->
   <licenses><license/></licenses>
 
-  <!-- Modules after the server don't delay spring-boot:run. -->
+  <!-- Modules after src/cli don't delay spring-boot:run. -->
   <modules>
     <module>src/testing</module>
     <module>src/raft</module>
@@ -31,7 +31,7 @@
     <module>src/engine</module>
     <module>src/importer</module>
     <module>src/core</module>
-    <module>src/server</module>
+    <module>src/cli</module>
     <module>src/sqlite-jdbc</module>
     <module>src/starter</module>
     <module>src/it</module>
@@ -63,7 +63,7 @@
 
     <root>${maven.multiModuleProjectDirectory}</root>
     <jars>${root}/target</jars>
-    <!-- Only the server module runs. -->
+    <!-- Only src/cli runs. -->
     <spring-boot.run.skip>true</spring-boot.run.skip>
     <!-- sqlite-jdbc loads a library, which JDK 24 and later warn about unless it is allowed; 17 accepts the option. -->
     <native-access>--enable-native-access=ALL-UNNAMED</native-access>

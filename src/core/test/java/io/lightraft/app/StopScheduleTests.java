@@ -63,7 +63,7 @@ class StopScheduleTests {
                 "helm/lightraft/templates/statefulset.yaml"
             })
     void noSupervisorKillsANodeBeforeTheLimit(String file) throws IOException {
-        String text = Files.readString(Path.of("src/server/main/dist", file));
+        String text = Files.readString(Path.of("src/cli/main/dist", file));
 
         long granted = seconds("(?:TimeoutStopSec|stop-timeout|stop_grace_period|terminationGracePeriodSeconds)", text);
 

@@ -217,7 +217,7 @@ class FiguresTests {
     /** The certificate metric is exempt, because this cluster has no certificates. */
     @Test
     void theAlarmsAreOfFiguresThatThereAre() throws IOException {
-        String alarms = Files.readString(Path.of("src/server/main/dist/alarms.yaml"));
+        String alarms = Files.readString(Path.of("src/cli/main/dist/alarms.yaml"));
 
         assertThat(Pattern.compile("\\blightraft_[a-z_]+")
                         .matcher(alarms)
@@ -231,7 +231,7 @@ class FiguresTests {
 
     @Test
     void theDashboardShowsOnlyFiguresThatThereAre() throws IOException {
-        String dashboard = Files.readString(Path.of("src/server/main/dist/grafana.json"));
+        String dashboard = Files.readString(Path.of("src/cli/main/dist/grafana.json"));
 
         assertThat(DASHBOARD_FIGURE
                         .matcher(dashboard)

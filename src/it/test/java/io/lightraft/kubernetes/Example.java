@@ -14,7 +14,7 @@ final class Example {
 
     static final String PASSWORD = "secret-of-admin";
 
-    static final Path DIST = Path.of("src/server/main/dist");
+    static final Path DIST = Path.of("src/cli/main/dist");
 
     final List<Map<String, Object>> objects;
 

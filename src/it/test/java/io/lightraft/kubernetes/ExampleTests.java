@@ -17,7 +17,7 @@ import org.yaml.snakeyaml.Yaml;
 /** Checks the example files that users start from. {@link KubernetesIT} runs one of them. */
 class ExampleTests {
 
-    private static final Path COMPOSE = Path.of("src/server/main/dist/compose");
+    private static final Path COMPOSE = Path.of("src/cli/main/dist/compose");
 
     @Test
     void thePodsHaveTheNamesAndPortsOfTheNodes(@TempDir Path directory) throws Exception {

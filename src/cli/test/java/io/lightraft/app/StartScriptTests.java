@@ -37,7 +37,7 @@ class StartScriptTests {
     void install() throws IOException {
         script = directory.resolve("home/bin/lightraft");
         Files.createDirectories(script.getParent());
-        Files.copy(Path.of("src/server/main/dist/bin/lightraft"), script);
+        Files.copy(Path.of("src/cli/main/dist/bin/lightraft"), script);
         Path java = directory.resolve("java/bin/java");
         Files.createDirectories(java.getParent());
         Files.writeString(java, JAVA);

@@ -35,7 +35,7 @@ import picocli.CommandLine.Unmatched;
 
 /**
  * The command {@code train [SECONDS]}: runs two nodes with temporary data for a moment, so that the JVM can archive the
- * classes that a node needs and start faster next time. See {@code src/server/main/dist/bin/lightraft}.
+ * classes that a node needs and start faster next time. See {@code src/cli/main/dist/bin/lightraft}.
  */
 @Command(
         name = "train",
