@@ -30,7 +30,7 @@
     <module>src/adapters</module>
     <module>src/engine</module>
     <module>src/importer</module>
-    <module>src/core</module>
+    <module>src/server</module>
     <module>src/cli</module>
     <module>src/sqlite-jdbc</module>
     <module>src/starter</module>
@@ -364,7 +364,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- For a module whose published jar also contains unpublished modules: src/adapters and src/core. -->
+    <!-- For a module whose published jar also contains unpublished modules: src/adapters and src/server. -->
     <profile>
       <id>combined-jar</id>
       <activation>

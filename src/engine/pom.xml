@@ -25,7 +25,7 @@
     <integration.tests>**/backup/store/**/*Tests.java</integration.tests>
   </properties>
 
-  <!-- Users get these libraries through src/core/pom.xml, so add a new one there too. -->
+  <!-- Users get these libraries through src/server/pom.xml, so add a new one there too. -->
   <dependencies>
     <dependency>
       <groupId>io.lightraft</groupId>

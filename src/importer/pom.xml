@@ -23,7 +23,7 @@
     <jars>${project.build.directory}</jars>
   </properties>
 
-  <!-- Users get these libraries through src/core/pom.xml, so add a new one there too. -->
+  <!-- Users get these libraries through src/server/pom.xml, so add a new one there too. -->
   <dependencies>
     <dependency>
       <groupId>io.lightraft</groupId>

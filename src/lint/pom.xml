@@ -64,7 +64,7 @@
                 <root>${root}/src/sqlite/main/java</root>
                 <root>${root}/src/engine/main/java</root>
                 <root>${root}/src/importer/main/java</root>
-                <root>${root}/src/core/main/java</root>
+                <root>${root}/src/server/main/java</root>
                 <root>${root}/src/cli/main/java</root>
                 <root>${root}/src/driver/main/java</root>
                 <root>${root}/src/adapters/main/java</root>

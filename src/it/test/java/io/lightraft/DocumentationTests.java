@@ -191,7 +191,7 @@ class DocumentationTests {
         for (String document : documents()) {
             pages.append(Files.readString(Path.of(document)));
         }
-        String paths = Files.readString(Path.of("src/core/main/resources/openapi.yaml"));
+        String paths = Files.readString(Path.of("src/server/main/resources/openapi.yaml"));
 
         assertThat(Pattern.compile("(?m)^  (/[^:]+):$").matcher(paths).results())
                 .extracting(path -> path.group(1))

@@ -189,7 +189,7 @@ class FallbackTests {
     @Test
     void theManualAndTheApiListEveryCause() throws IOException {
         String manual = Files.readString(Path.of("docs/limits.md"));
-        String api = Files.readString(Path.of("src/core/main/resources/openapi.yaml"));
+        String api = Files.readString(Path.of("src/server/main/resources/openapi.yaml"));
         for (FallbackCause cause : FallbackCause.values()) {
             assertThat(manual.contains("| `" + cause + "` |") && api.contains(cause + ","))
                     .as(cause.name())
