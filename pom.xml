@@ -29,6 +29,7 @@
     <module>src/driver</module>
     <module>src/adapters</module>
     <module>src/engine</module>
+    <module>src/backup</module>
     <module>src/importer</module>
     <module>src/server</module>
     <module>src/cli</module>

@@ -121,6 +121,13 @@
     </dependency>
     <dependency>
       <groupId>io.lightraft</groupId>
+      <artifactId>lightraft-backup</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.lightraft</groupId>
       <artifactId>lightraft-node</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
@@ -219,6 +226,7 @@
               <excludes>
                 <exclude><groupId>io.lightraft</groupId><artifactId>lightraft-driver</artifactId></exclude>
                 <exclude><groupId>io.lightraft</groupId><artifactId>lightraft-engine</artifactId></exclude>
+                <exclude><groupId>io.lightraft</groupId><artifactId>lightraft-backup</artifactId></exclude>
                 <exclude><groupId>io.lightraft</groupId><artifactId>lightraft-importer</artifactId></exclude>
               </excludes>
             </configuration>

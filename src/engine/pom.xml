@@ -12,7 +12,7 @@
 
   <artifactId>lightraft-engine</artifactId>
   <name>Lightraft Engine</name>
-  <description>Sessions, transactions and backups. Published within lightraft-core</description>
+  <description>Sessions and transactions. Published within lightraft-core</description>
 
   <properties>
     <module.name>io.lightraft.engine</module.name>
@@ -21,8 +21,6 @@
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <jars>${project.build.directory}</jars>
-    <!-- These test through real sockets. -->
-    <integration.tests>**/backup/store/**/*Tests.java</integration.tests>
   </properties>
 
   <!-- Users get these libraries through src/server/pom.xml, so add a new one there too. -->
@@ -37,17 +35,6 @@
       <groupId>org.hdrhistogram</groupId>
       <artifactId>HdrHistogram</artifactId>
       <version>${hdrhistogram.version}</version>
-    </dependency>
-    <!-- Backups to S3; sts for roles. The server has these; the starter doesn't bring them. -->
-    <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>s3</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>sts</artifactId>
-      <optional>true</optional>
     </dependency>
 
     <dependency>
@@ -70,32 +57,6 @@
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>
-    </dependency>
-    <!-- An S3 server that checks signatures, in the test JVM. Its cloud backends are excluded: they would bring
-         100 jars, and an old OkHttp. -->
-    <dependency>
-      <groupId>org.gaul</groupId>
-      <artifactId>s3proxy</artifactId>
-      <version>4.1.0</version>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion><groupId>com.azure</groupId><artifactId>*</artifactId></exclusion>
-        <exclusion><groupId>com.google.cloud</groupId><artifactId>*</artifactId></exclusion>
-        <exclusion><groupId>com.github.openstack4j.core</groupId><artifactId>*</artifactId></exclusion>
-        <exclusion><groupId>com.github.openstack4j.core.connectors</groupId><artifactId>*</artifactId></exclusion>
-        <exclusion><groupId>org.apache.sshd</groupId><artifactId>*</artifactId></exclusion>
-        <exclusion><groupId>io.grpc</groupId><artifactId>*</artifactId></exclusion>
-        <exclusion><groupId>io.opentelemetry</groupId><artifactId>*</artifactId></exclusion>
-        <exclusion><groupId>io.opentelemetry.semconv</groupId><artifactId>*</artifactId></exclusion>
-        <exclusion><groupId>io.prometheus</groupId><artifactId>*</artifactId></exclusion>
-        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>sts</artifactId></exclusion>
-        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>apache5-client</artifactId></exclusion>
-        <exclusion><groupId>args4j</groupId><artifactId>*</artifactId></exclusion>
-        <exclusion><groupId>ch.qos.logback</groupId><artifactId>*</artifactId></exclusion>
-        <exclusion><groupId>org.slf4j</groupId><artifactId>*</artifactId></exclusion>
-        <!-- S3Proxy's jar has a copy. -->
-        <exclusion><groupId>org.eclipse.jetty.ee10</groupId><artifactId>*</artifactId></exclusion>
-      </exclusions>
     </dependency>
   </dependencies>
 

@@ -27,7 +27,7 @@
   <dependencies>
     <dependency>
       <groupId>io.lightraft</groupId>
-      <artifactId>lightraft-engine</artifactId>
+      <artifactId>lightraft-backup</artifactId>
       <version>${project.version}</version>
     </dependency>
     <!-- Values from another database are stored as the driver would store them. Only the import command needs this. -->
@@ -67,6 +67,13 @@
     <dependency>
       <groupId>io.lightraft</groupId>
       <artifactId>lightraft-engine</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.lightraft</groupId>
+      <artifactId>lightraft-backup</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

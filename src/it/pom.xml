@@ -61,6 +61,13 @@
     </dependency>
     <dependency>
       <groupId>io.lightraft</groupId>
+      <artifactId>lightraft-backup</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.lightraft</groupId>
       <artifactId>lightraft-node</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>

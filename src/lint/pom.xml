@@ -63,6 +63,7 @@
                 <root>${root}/src/node/main/java</root>
                 <root>${root}/src/sqlite/main/java</root>
                 <root>${root}/src/engine/main/java</root>
+                <root>${root}/src/backup/main/java</root>
                 <root>${root}/src/importer/main/java</root>
                 <root>${root}/src/server/main/java</root>
                 <root>${root}/src/cli/main/java</root>

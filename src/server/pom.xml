@@ -114,6 +114,13 @@
     </dependency>
     <dependency>
       <groupId>io.lightraft</groupId>
+      <artifactId>lightraft-backup</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.lightraft</groupId>
       <artifactId>lightraft-importer</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
@@ -160,12 +167,17 @@
       <id>parts</id>
       <activation><activeByDefault>true</activeByDefault></activation>
       <properties>
-        <parts.sources>${root}/src/engine/main/java,${root}/src/importer/main/java</parts.sources>
+        <parts.sources>${root}/src/engine/main/java,${root}/src/backup/main/java,${root}/src/importer/main/java</parts.sources>
       </properties>
       <dependencies>
         <dependency>
           <groupId>io.lightraft</groupId>
           <artifactId>lightraft-engine</artifactId>
+          <version>${project.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>io.lightraft</groupId>
+          <artifactId>lightraft-backup</artifactId>
           <version>${project.version}</version>
         </dependency>
         <dependency>

@@ -35,6 +35,7 @@
       <excludes>
         <exclude>io.lightraft:lightraft-driver</exclude>
         <exclude>io.lightraft:lightraft-engine</exclude>
+        <exclude>io.lightraft:lightraft-backup</exclude>
         <exclude>io.lightraft:lightraft-importer</exclude>
       </excludes>
     </dependencySet>

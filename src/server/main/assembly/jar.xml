@@ -7,12 +7,14 @@
       <includes>
         <include>io.lightraft:lightraft-core</include>
         <include>io.lightraft:lightraft-engine</include>
+        <include>io.lightraft:lightraft-backup</include>
         <include>io.lightraft:lightraft-importer</include>
       </includes>
       <unpack>true</unpack>
       <unpackOptions>
         <excludes>
           <exclude>META-INF/maven/io.lightraft/lightraft-engine/**</exclude>
+          <exclude>META-INF/maven/io.lightraft/lightraft-backup/**</exclude>
           <exclude>META-INF/maven/io.lightraft/lightraft-importer/**</exclude>
         </excludes>
       </unpackOptions>
