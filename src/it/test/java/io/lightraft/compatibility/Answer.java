@@ -3,7 +3,7 @@ package io.lightraft.compatibility;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lightraft.cluster.HttpSql;
+import io.lightraft.cluster.fixture.HttpSql;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;

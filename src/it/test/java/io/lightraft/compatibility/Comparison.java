@@ -3,9 +3,9 @@ package io.lightraft.compatibility;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lightraft.cluster.ClusterFiles;
-import io.lightraft.cluster.HttpSql;
-import io.lightraft.cluster.LocalCluster;
+import io.lightraft.cluster.fixture.ClusterFiles;
+import io.lightraft.cluster.fixture.HttpSql;
+import io.lightraft.cluster.fixture.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.lightraft.jdbc;
 
-import static io.lightraft.cluster.LocalCluster.soon;
+import static io.lightraft.cluster.fixture.LocalCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;

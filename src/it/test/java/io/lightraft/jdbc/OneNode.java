@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.app.Launcher;
 import io.lightraft.cluster.Ports;
-import io.lightraft.cluster.SharedNodes;
+import io.lightraft.cluster.fixture.SharedNodes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.lightraft.cluster.DatabaseFiles;
+import io.lightraft.cluster.fixture.DatabaseFiles;
 import io.lightraft.jdbc.Driver;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -1,0 +1,314 @@
+package io.lightraft.cluster.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.lightraft.LongRunning;
+import io.lightraft.cluster.fixture.ConsoleCluster;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.openqa.selenium.Keys;
+
+/** Tests the console's SQL editor in a browser: typing, the results, and what a user can do with them. */
+@Tag("thorough")
+@LongRunning
+class ConsoleSqlTests extends ConsoleCluster {
+
+    private static final String NUMBERS = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT %d)";
+
+    @BeforeEach
+    void openTheEditor() {
+        page("sql");
+        browser.see(".CodeMirror"); // load the editor now: a stopped node can't serve it
+    }
+
+    private static void run(String sql) {
+        browser.evaluate("document.querySelector('.results')?.replaceChildren()"); // or the old answer could match
+        browser.write(sql);
+        browser.pressControlEnter();
+    }
+
+    private static void run(String sql, String answer) {
+        run(sql);
+        browser.see(".results", answer);
+    }
+
+    private static void make(String... statements) throws Exception {
+        cluster.http(0).run(statements);
+    }
+
+    @Test
+    void runsWhatIsTyped() throws Exception {
+        browser.write("CREATE TABLE IF NOT EXISTS fruit(name TEXT, price REAL)");
+        browser.pressControlEnter();
+        browser.see(".results", "Done");
+        browser.write("DELETE FROM fruit");
+        browser.pressControlEnter();
+        browser.see("dialog", "This removes every row of fruit.");
+        browser.press("Delete all rows");
+        browser.see(".results", "changed");
+
+        browser.write("INSERT INTO fruit VALUES('plum', :price)");
+        browser.see(".values input").sendKeys("0.25");
+        browser.press("Run");
+        browser.see(".results", "1 row changed");
+        assertThat(cluster.http(1).rows("SELECT name, price FROM fruit")).containsExactly("plum|0.25");
+
+        browser.write("SELECT nmae FROM fruit");
+        browser.pressControlEnter();
+        browser.see(".results", "no such column: nmae");
+        browser.see(".wrong", "nmae");
+        browser.write("SELECT price = = 1 FROM fruit");
+        browser.pressControlEnter();
+        browser.see(".results", "near \"=\": syntax error");
+        browser.see(".wrong", "=");
+        browser.write("SELECT name FROM fruit WHERE price > 0");
+        browser.press("Plan");
+        browser.see(".plan em.scan", "reads all rows");
+    }
+
+    @Test
+    void aScriptRunsUntilItsFirstError() throws Exception {
+        cluster.http(0).run("DROP TABLE IF EXISTS steps", "CREATE TABLE steps(n)");
+        browser.write("INSERT INTO steps VALUES(1);\nINSERT INTO nowhere VALUES(2);\nINSERT INTO steps VALUES(3);");
+        browser.press("Run all");
+        browser.see(".results", "1 row changed");
+        browser.see(".results", "no such table: nowhere");
+        browser.see(".results", "The following statement was not run.");
+        browser.see(".wrong", "nowhere");
+        assertThat(cluster.http(0).rows("SELECT n FROM steps")).containsExactly("1");
+    }
+
+    @Test
+    void aScriptAsksForAllOfItsParametersBeforeItRuns() throws Exception {
+        cluster.http(0).run("DROP TABLE IF EXISTS given", "CREATE TABLE given(n)");
+        browser.write("INSERT INTO given VALUES(:n);\nSELECT count(*) AS given FROM given;");
+        browser.pressControlShiftEnter();
+        browser.see(".results", "Enter the parameter values");
+        assertThat(cluster.http(0).rows("SELECT n FROM given")).isEmpty();
+        browser.see(".values input").sendKeys("7");
+        browser.press("Run all");
+        browser.see(".results th", "given");
+        assertThat(cluster.http(0).rows("SELECT n FROM given")).containsExactly("7");
+    }
+
+    @Test
+    void aLongCellOpensByKeyboard() {
+        browser.write("SELECT replace(hex(zeroblob(100)), '00', 'ab')");
+        browser.pressControlEnter();
+        browser.see("td.long").sendKeys(Keys.ENTER);
+        browser.see("td.whole");
+    }
+
+    @Test
+    void showsTheFirstThousandRowsAndMore() {
+        browser.write(
+                "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT i, i * 2 AS twice FROM n");
+        browser.pressControlEnter();
+        browser.see(".results", "1,000 rows, and more");
+        browser.press("1,000 more");
+        browser.see(".results", "2,000 rows, and more");
+        assertThat(browser.evaluate(
+                        "document.querySelector('.answer tbody tr:last-child').innerText.trim().split(/\\s+/).join()"))
+                .isEqualTo("2000,4000");
+        browser.press("Plot");
+        browser.see(".answer .uplot canvas");
+    }
+
+    @Test
+    void whatIsCopiedMeansTheSameElsewhere() {
+        browser.write(
+                "SELECT '=1+1' AS formula, -5 AS number, 9007199254740993 AS long, NULL AS missing, 'a|\"b\"' AS text");
+        browser.pressControlEnter();
+        browser.see(".results", "1 row");
+        browser.evaluate("navigator.clipboard.writeText = async text => { window.copied = text }");
+        browser.press("CSV");
+        assertThat(browser.evaluate("copied.replaceAll('\\r\\n', ' / ')"))
+                .isEqualTo("formula,number,long,missing,text / '=1+1,-5,9007199254740993,,\"a|\"\"b\"\"\" / ");
+        browser.press("JSON");
+        assertThat(browser.evaluate("copied"))
+                .isEqualTo("[\n  {\"formula\": \"=1+1\", \"number\": -5, \"long\": 9007199254740993, \"missing\": null,"
+                        + " \"text\": \"a|\\\"b\\\"\"}\n]\n");
+        browser.press("Markdown");
+        assertThat(browser.evaluate("copied"))
+                .isEqualTo("| formula | number | long | missing | text |\n| --- | --- | --- | --- | --- |\n"
+                        + "| =1+1 | -5 | 9007199254740993 | NULL | a\\|\"b\" |\n");
+    }
+
+    @Test
+    void downloadsAllRowsForASpreadsheet() {
+        browser.write("WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT 1500)"
+                + " SELECT i, '=ü' AS formula, '007' AS code, :big AS big FROM n");
+        browser.see(".values input").sendKeys("9007199254740993");
+        browser.press("Run");
+        browser.see(".results", "and more");
+        browser.evaluate("void (URL.createObjectURL = blob => (blob.text().then(text => { window.saved = text }), ''),"
+                + " HTMLAnchorElement.prototype.click = function () { delete HTMLAnchorElement.prototype.click })");
+        browser.press("Download");
+        await().untilAsserted(() -> assertThat(browser.evaluate("(window.saved ?? '').replaceAll('\\r\\n', '\\n')"))
+                .asString()
+                .startsWith("i,formula,code,big\n1,'=ü,'007,'9007199254740993\n")
+                .hasLineCount(1501));
+    }
+
+    @Test
+    void quotesCsvCellsThatASpreadsheetMaySplit() {
+        run("SELECT 'a' || char(9) || '=1+1' AS tab, 'a;=1+1' AS semicolon", "1 row");
+        browser.evaluate("navigator.clipboard.writeText = async text => { window.copied = text }");
+        browser.press("CSV");
+        assertThat(browser.evaluate("copied")).asString().contains("\"a\t'=1+1\",\"a;'=1+1\"");
+    }
+
+    @Test
+    void theSkipLinkMovesTheFocusAndStaysOnThePage() {
+        browser.evaluate("document.querySelector('.skip').click()");
+        assertThat(browser.evaluate("location.hash + ' ' + document.activeElement.id"))
+                .isEqualTo("#sql main");
+    }
+
+    @Test
+    void completesTablesThatAreNamedLikePropertiesOfJavaScript() {
+        run("CREATE TABLE constructor(a)", "Done");
+        run("CREATE TABLE __proto__(a)", "Done");
+        for (String table : List.of("constructor", "__proto__")) {
+            browser.write("SELECT * FROM " + table.substring(0, 7));
+            await().untilAsserted(() -> assertThat(browser.evaluate("(editor => (editor.execCommand('goDocEnd'),"
+                            + " editor.showHint(), document.querySelector('.CodeMirror-hints')?.textContent ?? ''))"
+                            + "(document.querySelector('.CodeMirror').CodeMirror)"))
+                    .asString()
+                    .contains(table));
+        }
+    }
+
+    @Test
+    void aTransactionLastsUntilItsEnd() throws Exception {
+        browser.write("CREATE TABLE IF NOT EXISTS tried(n)");
+        browser.pressControlEnter();
+        browser.see(".results", "Done");
+        for (String statement : List.of("BEGIN", "INSERT INTO tried VALUES(1)", "ROLLBACK")) {
+            browser.write(statement);
+            browser.pressControlEnter();
+            browser.see(".results", statement.startsWith("INSERT") ? "1 row changed" : "Done");
+            if (!statement.equals("ROLLBACK")) {
+                browser.see(".open", "In a transaction");
+            }
+        }
+        await().untilAsserted(() -> assertThat(browser.texts(".open")).containsExactly(""));
+        assertThat(cluster.http(1).rows("SELECT * FROM tried")).isEmpty();
+    }
+
+    @Test
+    void anErrorMarksItsPlace() throws Exception {
+        make(
+                "CREATE TABLE IF NOT EXISTS marked(id INTEGER PRIMARY KEY, b)",
+                "INSERT OR IGNORE INTO marked VALUES(1, 1)");
+        List<List<String>> cases = List.of(
+                List.of("SELECT 1, 'open", "'open"),
+                List.of("SELECT id FROM", "FROM"),
+                List.of("SELECT marked.id, c.colour FROM marked", "colour"),
+                List.of("SELECT b FROM marked, marked AS other", "b"),
+                List.of("SELECT id, nothing(2) FROM marked", "nothing"),
+                List.of("SELECT id, abs() FROM marked", "abs"),
+                List.of("INSERT INTO marked(id, colour) VALUES(2, 3)", "colour"),
+                List.of("INSERT INTO marked VALUES(2)", "marked"),
+                List.of("CREATE TABLE marked(a)", "marked"),
+                List.of("SELECT 1, 2 UNION SELECT 3", "UNION"),
+                List.of("SELECT b FROM marked WHERE WHERE", "WHERE"));
+        for (List<String> wrong : cases) {
+            run(wrong.get(0), "Error");
+            browser.see(".wrong", wrong.get(1));
+            run("SELECT 'next'", "1 row");
+        }
+    }
+
+    @Test
+    void aSavepointIsATransactionToo() throws Exception {
+        make("DROP TABLE IF EXISTS saved", "CREATE TABLE saved(n)");
+        run("SAVEPOINT here");
+        browser.see(".open", "In a transaction");
+        run("INSERT INTO saved VALUES(1)", "1 row changed");
+        run("ROLLBACK TO here", "Done");
+        run("INSERT INTO saved VALUES(2)", "1 row changed");
+        run("RELEASE here", "Done");
+        await().untilAsserted(() -> assertThat(browser.texts(".open")).containsExactly(""));
+        assertThat(cluster.http(1).rows("SELECT n FROM saved")).containsExactly("2");
+    }
+
+    @Test
+    void whoReadsManyRowsStaysInTheTransaction() throws Exception {
+        make("DROP TABLE IF EXISTS read", "CREATE TABLE read(n)");
+        run("BEGIN", "Done");
+        run("INSERT INTO read VALUES(1)", "1 row changed");
+        run(NUMBERS.formatted(3000) + " SELECT i FROM n", "1,000 rows, and more");
+        run("COMMIT", "Done");
+        assertThat(cluster.http(1).rows("SELECT n FROM read")).containsExactly("1");
+    }
+
+    @Test
+    void whoCancelsAStatementIsToldWhatBecameOfTheTransaction() throws Exception {
+        make("DROP TABLE IF EXISTS cancelled", "CREATE TABLE cancelled(n)");
+        run("BEGIN", "Done");
+        run("INSERT INTO cancelled VALUES(1)", "1 row changed");
+        run(NUMBERS.formatted(5_000_000_000L) + " SELECT count(*) FROM n");
+        browser.press("Cancel");
+        browser.see(".results", "The transaction was rolled back");
+        run("INSERT INTO cancelled VALUES(2)", "1 row changed");
+        assertThat(cluster.http(1).rows("SELECT n FROM cancelled")).containsExactly("2");
+    }
+
+    @Test
+    void whoWritesToADeadNodeIsToldWhatIsKnown() throws Exception {
+        make("DROP TABLE IF EXISTS late", "CREATE TABLE late(n)");
+        cluster.stop(0);
+        try {
+            run("INSERT INTO late VALUES(1)", "this node does not answer");
+            browser.see(".results", "A write may have been applied");
+        } finally {
+            cluster.start(0);
+            cluster.awaitLeader();
+        }
+        run("INSERT INTO late VALUES(2)", "1 row changed");
+    }
+
+    @Test
+    void aWriteIsNotRepeatedForTheRestOfItsRows() throws Exception {
+        make("DROP TABLE IF EXISTS many", "CREATE TABLE many AS " + NUMBERS.formatted(1500) + " SELECT i FROM n");
+        run("UPDATE many SET i = i + 1 WHERE i > 0 RETURNING i", "1,000 rows, and more");
+        assertThat(browser.evaluate(
+                        "[...document.querySelectorAll('.answer > button')].map(one => one.checkVisibility()).join()"))
+                .isEqualTo("false");
+        run("SELECT i FROM many", "1,000 rows, and more");
+        browser.press("1,000 more");
+        browser.see(".results", "1,500 rows");
+    }
+
+    @Test
+    void plotsWhatBeginsWithADateOrANumber() {
+        run(
+                "VALUES('2026-01-01', 1, 'a'), ('2026-01-02 10:00', NULL, 'b'), ('2026-01-03', -2.5, NULL), (NULL, 4, NULL)",
+                "4 rows");
+        browser.press("Plot");
+        browser.see(".uplot canvas");
+        browser.see(".u-legend", "2026-01-03");
+        browser.see(".u-legend", "-2.5");
+        run("VALUES('2025', 1), ('2026', 2)", "2 rows");
+        browser.press("Plot");
+        browser.see(".u-legend", "2026");
+        for (String other :
+                List.of("VALUES('2026-01-01', 1)", "VALUES('a', 1), ('b', 2)", "VALUES(1, 'a'), (2, 'b')")) {
+            run(other, " row");
+            browser.see(".answer table");
+            assertThat(browser.texts(".tools button")).as(other).containsExactly("Download", "CSV", "JSON", "Markdown");
+        }
+    }
+
+    @Test
+    void explainsInATree() throws Exception {
+        make("CREATE TABLE IF NOT EXISTS planned(a, b)");
+        run("EXPLAIN QUERY PLAN SELECT a FROM planned ORDER BY b");
+        browser.see(".plan em.scan", "reads all rows");
+        browser.see(".plan em.sort", "sorts");
+    }
+}
