@@ -8,17 +8,21 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Runs workloads against the database at one JDBC URL, and checks that they leave the right data. */
+/** Runs workloads against the database behind JDBC, and checks that they leave the right data. */
 final class Application implements AutoCloseable {
 
     /** @param pauseMicros how long each waits before a round trip */
     record Clients(int threads, int pauseMicros) {}
 
+    interface Database {
+        Connection connect() throws SQLException;
+    }
+
     private static final Clients USUAL = new Clients(32, 500);
     private static final Clients TERMINALS = new Clients(Warehouses.TERMINALS, 0);
 
     final String name;
-    private final String url;
+    private final Database database;
     /** Kept between measurements, as by an application, so that prepared statements stay prepared. */
     private final List<Connection> pool = new ArrayList<>();
 
@@ -26,8 +30,12 @@ final class Application implements AutoCloseable {
     private long retries;
 
     Application(String name, String url) {
+        this(name, () -> DriverManager.getConnection(url));
+    }
+
+    Application(String name, Database database) {
         this.name = name;
-        this.url = url;
+        this.database = database;
     }
 
     void createTables() throws SQLException {
@@ -76,7 +84,7 @@ final class Application implements AutoCloseable {
 
     private double run(AppWorkload workload, Clients clients, Load.Timing timing) throws Exception {
         while (pool.size() < clients.threads) {
-            pool.add(DriverManager.getConnection(url));
+            pool.add(database.connect());
         }
         List<AppSession> sessions = new ArrayList<>();
         for (int thread = 0; thread < clients.threads; thread++) {
@@ -116,7 +124,7 @@ final class Application implements AutoCloseable {
     }
 
     private AppSession connect() throws SQLException {
-        return new AppSession(DriverManager.getConnection(url), 0, 0);
+        return new AppSession(database.connect(), 0, 0);
     }
 
     @Override

@@ -19,9 +19,12 @@ final class Benchmark {
         ETCD,
         POSTGRES,
         LARGE,
-        /** Runs only if it is named, and is not part of the manual. */
-        BASELINE
+        BASELINE,
+        FIRST_MINUTE
     }
+
+    /** These need an option, so they run only if they are named, and only print their tables. */
+    private static final EnumSet<Section> ON_REQUEST = EnumSet.of(Section.BASELINE, Section.FIRST_MINUTE);
 
     private Benchmark() {}
 
@@ -30,7 +33,7 @@ final class Benchmark {
         Options options;
         try {
             sections = args.length == 0
-                    ? List.copyOf(EnumSet.complementOf(EnumSet.of(Section.BASELINE)))
+                    ? List.copyOf(EnumSet.complementOf(ON_REQUEST))
                     : Options.named(List.of(args), List.of(Section.values()));
             options = Options.fromSystemProperties();
         } catch (IllegalArgumentException e) {
@@ -48,7 +51,7 @@ final class Benchmark {
                 List<Table> tables = measure(section, options);
                 for (Table table : tables) {
                     System.out.println(table.markdown());
-                    if (section != Section.BASELINE) {
+                    if (!ON_REQUEST.contains(section)) {
                         page.write(table, conditions(options));
                     }
                 }
@@ -75,6 +78,7 @@ final class Benchmark {
             case POSTGRES -> new PostgresComparison(options).measure();
             case LARGE -> new OwnComparison(options).measureLargeDatabase();
             case BASELINE -> new OwnComparison(options).measureBeside(Options.baselineScript());
+            case FIRST_MINUTE -> new FirstMinuteComparison(options).measure(Options.jvmOptions());
         };
     }
 

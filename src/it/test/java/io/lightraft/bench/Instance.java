@@ -71,7 +71,7 @@ final class Instance {
                 START_TIMEOUT,
                 /* memory= */ null,
                 /* upgradeAfter= */ Duration.ofDays(7),
-                Map.of("compatibility", "postgresql"),
+                Map.of("compatibility", "postgresql-15"),
                 /* backup= */ null,
                 /* limits= */ null);
         EmbeddedNode node = new EmbeddedNode(properties, failure -> System.exit(1));

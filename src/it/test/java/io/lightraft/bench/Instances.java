@@ -28,7 +28,15 @@ final class Instances implements AutoCloseable {
     private final Path directory = Files.createTempDirectory("instances-benchmark-");
     private final List<Process> processes = new ArrayList<>();
 
-    Instances() throws IOException {}
+    private final List<String> jvmOptions;
+
+    Instances() throws IOException {
+        this(List.of());
+    }
+
+    Instances(List<String> jvmOptions) throws IOException {
+        this.jvmOptions = jvmOptions;
+    }
 
     /**
      * Starts instances that each embed a node. The starter listens on the address by which the others know it, so a relay
@@ -71,8 +79,9 @@ final class Instances implements AutoCloseable {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx512m",
                 "-XX:+UseSerialGC",
-                "-Djdk.net.hosts.file=" + hosts,
-                Instance.class.getName()));
+                "-Djdk.net.hosts.file=" + hosts));
+        command.addAll(jvmOptions);
+        command.add(Instance.class.getName());
         command.addAll(List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(directory.toFile())

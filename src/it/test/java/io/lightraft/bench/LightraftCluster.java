@@ -65,7 +65,7 @@ final class LightraftCluster extends MeasuredCluster {
 
     /** The URL that the manual recommends to applications. */
     String recommendedUrl() {
-        return url() + "?compatibility=postgresql";
+        return url() + "?compatibility=postgresql-15";
     }
 
     @Override

@@ -49,6 +49,12 @@ record Options(int rounds, Duration time, Duration warmUp, List<Enum<?>> rows, P
                         new IllegalArgumentException("name the start script of the other build with -Dbaseline")));
     }
 
+    static List<String> jvmOptions() {
+        return List.of(property("jvm")
+                .orElseThrow(() -> new IllegalArgumentException("name the JVM's options to measure with -Djvm"))
+                .split(","));
+    }
+
     <E extends Enum<E>> List<E> rowsOf(Class<E> type) {
         return Stream.of(type.getEnumConstants()).filter(rows::contains).toList();
     }

@@ -1,7 +1,13 @@
 package io.lightraft.bench;
 
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.sql.Driver;
 import java.util.List;
+import java.util.Properties;
+import java.util.ServiceLoader;
+import java.util.function.Function;
 
 /** Two clusters of Lightraft that differ in one thing, and are measured in turn. */
 final class OwnComparison {
@@ -23,16 +29,39 @@ final class OwnComparison {
     List<Table> measureLargeDatabase() throws Exception {
         Table table =
                 new Table("large", "transactions/s, among 300 tables and a million rows", "in the small database");
-        return compare(table, List.of(AppWorkload.ORDER), Application::grow, options.script());
+        return compare(
+                table,
+                List.of(AppWorkload.ORDER),
+                Application::grow,
+                options.script(),
+                cluster -> new Application("the small database", cluster.recommendedUrl()));
     }
 
-    /** Compares this build with an earlier one. */
+    /** Compares this build with an earlier one, each through its own driver. 0c51c8cd has no {@code postgresql-15} yet. */
     List<Table> measureBeside(Path earlierScript) throws Exception {
         Table table = new Table("baseline", "transactions/s", "baseline");
-        return compare(table, options.rowsOf(AppWorkload.class), application -> {}, earlierScript);
+        Path jar = earlierScript.toRealPath().resolveSibling("../lib/lightraft-jdbc-1.0.0-SNAPSHOT.jar");
+        try (URLClassLoader classes =
+                new URLClassLoader(new URL[] {jar.toUri().toURL()}, ClassLoader.getPlatformClassLoader())) {
+            Driver driver =
+                    ServiceLoader.load(Driver.class, classes).findFirst().orElseThrow();
+            return compare(
+                    table,
+                    options.rowsOf(AppWorkload.class),
+                    application -> {},
+                    earlierScript,
+                    cluster -> new Application(
+                            "baseline",
+                            () -> driver.connect(cluster.url() + "?compatibility=postgresql", new Properties())));
+        }
     }
 
-    private List<Table> compare(Table table, List<AppWorkload> workloads, Growth growth, Path otherScript)
+    private List<Table> compare(
+            Table table,
+            List<AppWorkload> workloads,
+            Growth growth,
+            Path otherScript,
+            Function<LightraftCluster, Application> otherApplication)
             throws Exception {
         try (LightraftCluster first = new LightraftCluster(options.script(), MeasuredCluster.NODES);
                 LightraftCluster second =
@@ -40,7 +69,7 @@ final class OwnComparison {
             first.start();
             second.start();
             try (Application ours = new Application("Lightraft", first.recommendedUrl());
-                    Application other = new Application("the other cluster", second.recommendedUrl())) {
+                    Application other = otherApplication.apply(second)) {
                 ours.createTables();
                 other.createTables();
                 growth.addTo(ours);

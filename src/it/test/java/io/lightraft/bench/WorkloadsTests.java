@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 class WorkloadsTests {
 
-    private static final String OPTION = "?compatibility=postgresql";
+    private static final String OPTION = "?compatibility=postgresql-15";
 
     @TempDir
     Path directory;
