@@ -11,6 +11,10 @@ import java.util.regex.Pattern;
 public final class Failures {
     private static final Pattern RAISED = Pattern.compile("JSON path.*'SQLSTATE (\\w{5}): (.*)'");
 
+    /** Stored views and indexes have this text of {@link Casts}, so it can't name its state. */
+    private static final Pattern FAILED_CAST =
+            Pattern.compile("(?s)JSON path.*?'(Cannot cast .* to ([^.]+)\\. Correct that value)'");
+
     private Failures() {}
 
     /** Returns an expression that fails when it is evaluated. */
@@ -20,6 +24,11 @@ public final class Failures {
 
     /** Returns the exception for a node's message, if such an expression has caused it. */
     public static Optional<SQLException> raisedIn(String message, int code) {
+        Matcher cast = FAILED_CAST.matcher(message);
+        if (cast.find()) {
+            String state = DataType.of(cast.group(2)).isTemporal() ? "22007" : "22P02";
+            return Optional.of(new SQLDataException(cast.group(1).replace("''", "'"), state, code));
+        }
         Matcher raised = RAISED.matcher(message);
         return raised.find()
                 ? Optional.of(new SQLDataException(raised.group(2), raised.group(1), code))
