@@ -1,6 +1,7 @@
 package io.lightraft.jdbc.hibernate;
 
 import io.lightraft.jdbc.text.ColumnDefaults;
+import io.lightraft.jdbc.value.DeclaredType;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.util.List;
@@ -142,12 +143,17 @@ public class LightraftDialect extends LockingDialect {
         return existing.hasJsonArrays() ? SqlTypes.JSON_ARRAY : super.getPreferredSqlTypeCodeForArray();
     }
 
-    /** A native query returns a UUID from such a column, as on other databases. */
+    /** A native query returns a UUID, an Instant or an array from such a column, as on PostgreSQL. */
     @Override
     public JdbcType resolveSqlTypeDescriptor(String name, int code, int precision, int scale, JdbcTypeRegistry types) {
-        return "uuid".equalsIgnoreCase(name)
-                ? uuids
-                : super.resolveSqlTypeDescriptor(name, code, precision, scale, types);
+        if ("uuid".equalsIgnoreCase(name)) {
+            return uuids;
+        } else if (DeclaredType.TIMESTAMP_WITH_ZONE.name().equals(name)) {
+            return types.getDescriptor(SqlTypes.TIMESTAMP_UTC);
+        } else if (code == SqlTypes.ARRAY) {
+            return new ResultArrayType();
+        }
+        return super.resolveSqlTypeDescriptor(name, code, precision, scale, types);
     }
 
     @Override

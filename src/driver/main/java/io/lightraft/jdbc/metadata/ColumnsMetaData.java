@@ -10,6 +10,7 @@ import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.Types;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Describes the columns of a result for JDBC. */
@@ -49,11 +50,18 @@ public final class ColumnsMetaData implements ResultSetMetaData, SelfWrapper {
             } else if (declared.isUuid()) {
                 return DeclaredType.UUID_OBJECT;
             }
-            DeclaredType computed =
-                    declared.name().equals("INTEGER") || declared.name().equals("JSON ARRAY TEXT")
-                            ? computedType(column, columns)
-                            : declared;
-            return computed.isArray() || computed.jdbcType(null) == Types.BIGINT ? computed : declared;
+            return switch (declared.name()) {
+                case "INTEGER" -> computedIf(type -> type.jdbcType(null) == Types.BIGINT, column, columns, declared);
+                case "JSON ARRAY TEXT" -> computedIf(DeclaredType::isArray, column, columns, declared);
+                case "TIMESTAMP" -> computedIf(DeclaredType.TIMESTAMP_WITH_ZONE::equals, column, columns, declared);
+                default -> declared;
+            };
+        }
+
+        private DeclaredType computedIf(
+                Predicate<DeclaredType> tellsMore, int column, int columns, DeclaredType declared) throws SQLException {
+            DeclaredType computed = computedType(column, columns);
+            return tellsMore.test(computed) ? computed : declared;
         }
 
         /** Whether the column is its table's rowid, or the alias of that. */

@@ -68,7 +68,8 @@ record ResultTypes(String sql, Map<Integer, DataType> parameters, CompatibilityM
         Typed typed = binding.types().typed(column);
         DataType type = typed.type();
         return switch (type.kind()) {
-            case BOOLEAN, DATE, TIME, TIMESTAMP -> type.size();
+            case BOOLEAN, DATE, TIME -> type.size();
+            case TIMESTAMP -> hasZone(binding, column) ? DeclaredType.TIMESTAMP_WITH_ZONE : type.size();
             case DECIMAL ->
                 typed.places().isPresent() ? DeclaredType.ofScale(typed.places().getAsInt()) : DataType.NUMERIC.size();
             case INTEGER ->
@@ -78,6 +79,11 @@ record ResultTypes(String sql, Map<Integer, DataType> parameters, CompatibilityM
             case ARRAY -> ofArray(binding, column);
             default -> DataType.UNKNOWN.size();
         };
+    }
+
+    private boolean hasZone(Binding binding, Names.Column column) throws SQLException {
+        return mode.isPostgresql15()
+                && binding.bases().of(column).map(BaseColumns::limitOf).equals(Optional.of(DataType.WITH_ZONE));
     }
 
     /** Whether an integer is such a key, or is computed from one by arithmetic. */

@@ -24,6 +24,9 @@ public record DeclaredType(String name, int precision, int scale) {
     /** The type of a result that is read as a UUID. No declared name is in lower case. */
     public static final DeclaredType UUID_OBJECT = new DeclaredType("uuid", 0, 0);
 
+    /** The type of a result that is an instant. As in PostgreSQL's driver, only its name tells it from a TIMESTAMP. */
+    public static final DeclaredType TIMESTAMP_WITH_ZONE = new DeclaredType("timestamptz", 0, 0);
+
     private static final Pattern FORM =
             Pattern.compile("([^(]*)(?:\\(\\s*(\\d{1,9})\\s*(?:,\\s*(\\d{1,9})\\s*)?\\).*)?.*");
 
@@ -56,6 +59,7 @@ public record DeclaredType(String name, int precision, int scale) {
             Map.entry("TIME", Types.TIME),
             Map.entry("DATETIME", Types.TIMESTAMP),
             Map.entry("TIMESTAMP", Types.TIMESTAMP),
+            Map.entry(TIMESTAMP_WITH_ZONE.name, Types.TIMESTAMP),
             Map.entry("DECIMAL", Types.DECIMAL),
             Map.entry("NUMERIC", Types.NUMERIC),
             Map.entry("REAL", Types.REAL),

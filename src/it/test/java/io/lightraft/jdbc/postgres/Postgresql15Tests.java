@@ -9,6 +9,7 @@ import jakarta.persistence.GeneratedValue;
 import jakarta.persistence.GenerationType;
 import jakarta.persistence.Id;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Array;
@@ -17,6 +18,9 @@ import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.sql.Timestamp;
+import java.time.Instant;
+import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -142,12 +146,60 @@ class Postgresql15Tests {
 
     @Test
     void errorsOfRowsHavePostgresqlsStates() {
-        Map.of("SELECT 1 / 0", "22012", "SELECT (VALUES (1), (2))", "21000")
+        Map.of(
+                        "SELECT 1 / 0",
+                        "22012",
+                        "SELECT (VALUES (1), (2))",
+                        "21000",
+                        "SELECT lower('Dark')::int",
+                        "22P02",
+                        "SELECT lower('it''s')::uuid",
+                        "22P02",
+                        "SELECT lower('x')::date",
+                        "22007")
                 .forEach((sql, state) -> assertThatThrownBy(() -> db.queryForList(sql))
                         .cause()
                         .isInstanceOfSatisfying(
                                 SQLException.class,
                                 e -> assertThat(e.getSQLState()).isEqualTo(state)));
+    }
+
+    @Test
+    void aFailedCastNamesTheValue() {
+        assertThatThrownBy(() -> db.queryForList("SELECT lower('It''s')::int"))
+                .cause()
+                .hasMessage("Cannot cast it's to INTEGER. Correct that value");
+    }
+
+    @Test
+    void nativeQueriesOfHibernateGiveArraysAndInstants() {
+        UUID token = UUID.randomUUID();
+        db.execute(
+                "CREATE TABLE t(id bigserial PRIMARY KEY, name text, tags text[], at timestamptz, wall timestamp, price numeric(5, 2) DEFAULT 1.5);"
+                        + " INSERT INTO t(name, tags, at, wall) VALUES ('a,b', ARRAY['x'], '2026-03-01 10:00:00+02', '2026-03-01 10:00:00')");
+        try (SessionFactory factory = new Configuration()
+                .setProperty("jakarta.persistence.jdbc.url", node.url + OPTION)
+                .buildSessionFactory()) {
+            Object[] row = factory.fromSession(session -> session.createNativeQuery(
+                            "SELECT array_agg(name), array_agg(id), tags, ARRAY[1, 2], array_agg(price), array_agg('"
+                                    + token + "'::uuid), at, max(at), wall FROM t GROUP BY tags, at, wall",
+                            Object[].class)
+                    .getSingleResult());
+
+            Instant at = Instant.parse("2026-03-01T08:00:00Z");
+            assertThat(row)
+                    .containsExactly(
+                            new String[] {"a,b"},
+                            new Long[] {1L},
+                            new String[] {"x"},
+                            new Object[] {1, 2},
+                            new BigDecimal[] {new BigDecimal("1.50")},
+                            new UUID[] {token},
+                            at,
+                            at,
+                            LocalDateTime.parse("2026-03-01T10:00"));
+        }
+        assertThat(db.queryForMap("SELECT at FROM t").get("at")).isInstanceOf(Timestamp.class);
     }
 
     @Test
