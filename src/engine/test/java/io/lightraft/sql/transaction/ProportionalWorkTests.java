@@ -6,6 +6,7 @@ import io.lightraft.Seeds;
 import io.lightraft.sql.apply.PlainSqlite;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.text.Token;
 import io.lightraft.sql.transaction.CountedWork.Totals;
 import io.lightraft.sql.transaction.report.LockReason;
 import java.nio.file.Path;
@@ -131,11 +132,20 @@ class ProportionalWorkTests {
         all.forEach(sql -> run(sqlite, sql));
         for (List<@Nullable Object> table : ((StatementResult.Rows) run(sqlite, KEYED_TABLES)).rows()) {
             all.addAll(around.childOf((String) table.get(0), ((Long) table.get(1)).intValue()));
+            addEmptyTrigger(sqlite, (String) table.get(0));
         }
         all.addAll(around.definitions());
         all.stream().skip(own.size()).forEach(sql -> run(sqlite, sql));
         run(sqlite, "COMMIT");
         leader.create(all.toArray(String[]::new));
+    }
+
+    /** The leader's hooks are triggers. With any trigger, an INSERT that lacks its parent searches its children before it fails. */
+    private static void addEmptyTrigger(PlainSqlite sqlite, String table) {
+        run(
+                sqlite,
+                "CREATE TEMP TRIGGER %s BEFORE INSERT ON %s BEGIN SELECT 1; END"
+                        .formatted(Token.quoted("before " + table), Token.quoted(table)));
     }
 
     private static Work measure(List<Subject.Sql> statements, ScriptedLeader leader, PlainSqlite sqlite)
