@@ -4,7 +4,6 @@ import io.lightraft.app.InnerContexts;
 import io.lightraft.app.Node;
 import io.lightraft.app.NodeOptions;
 import io.lightraft.app.config.StartupException;
-import io.lightraft.backup.save.ContinuousBackup;
 import io.lightraft.common.HostPort;
 import io.lightraft.common.NodeId;
 import io.lightraft.jdbc.EmbeddedDataSource;
@@ -16,10 +15,9 @@ import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.transport.PeerCallServlet.Question;
 import io.lightraft.server.RequestMemory;
-import io.lightraft.server.access.Users;
 import io.lightraft.server.admin.AdminApi;
 import io.lightraft.server.admin.ClusterAdmin;
-import io.lightraft.server.console.ClusterView;
+import io.lightraft.server.admin.PeerWire;
 import io.lightraft.server.console.ConsolePages;
 import io.lightraft.server.http.HttpListener;
 import io.lightraft.sql.Database;
@@ -119,13 +117,14 @@ public final class EmbeddedNode implements AutoCloseable {
     }
 
     /**
-     * Returns a context with {@link EmbeddedAdmin}, which also handles the calls that other instances forward, and
+     * Returns a context with {@link EmbeddedAdmin}, with the receiver of the calls that other instances forward, and
      * with the console's pages if they are wanted.
      */
     private ApplicationContext parentContext() {
         GenericApplicationContext context = new GenericApplicationContext();
         context.registerBean(
-                Question.class, () -> new Question(EmbeddedAdmin.PATH, (from, question) -> admin.answer(question)));
+                Question.class,
+                () -> new Question(PeerWire.PATH, (from, question) -> PeerWire.answer(admin::parts, question)));
         context.registerBean(EmbeddedAdmin.class, () -> admin);
         if (hasConsole) {
             context.registerBean(ConsolePages.class, ConsolePages::new);
@@ -225,14 +224,7 @@ public final class EmbeddedNode implements AutoCloseable {
 
     /** Comes before the wait for a leader, so that the console can show why there is none. */
     private void startConsole(HttpListener http) {
-        ApplicationContext beans = node.context();
-        AdminApi.Parts parts = new AdminApi.Parts(
-                beans.getBean(ClusterAdmin.class),
-                beans.getBean(Database.class),
-                beans.getBean(Users.class),
-                beans.getBean(ClusterView.class),
-                node.bean(ContinuousBackup.class));
-        http.serveOnlyAdmin(new AdminApi(parts, admin));
+        http.serveOnlyAdmin(new AdminApi(admin.parts()));
         log.info(
                 "Lightraft's console: http://{}/",
                 new HostPort(cluster.own().advertisedHttp().host(), http.port()));
@@ -302,7 +294,7 @@ public final class EmbeddedNode implements AutoCloseable {
      * @throws ReplicaException if the removal failed or its outcome is unknown
      */
     public void remove(int nodeId, Duration timeout) {
-        admin.remove(nodeId, timeout);
+        admin.run("remove", nodeId, timeout);
     }
 
     /**
@@ -311,7 +303,7 @@ public final class EmbeddedNode implements AutoCloseable {
      * @throws ReplicaException if the change failed or its outcome is unknown
      */
     public void add(int nodeId, Duration timeout) {
-        admin.add(nodeId, timeout);
+        admin.run("add", nodeId, timeout);
     }
 
     /**
@@ -320,7 +312,7 @@ public final class EmbeddedNode implements AutoCloseable {
      * @throws ReplicaException if the transfer failed or its outcome is unknown
      */
     public void lead(int nodeId, Duration timeout) {
-        admin.lead(NodeId.of(nodeId), timeout);
+        admin.run("leader", nodeId, timeout);
     }
 
     /** Returns what the node knows about itself and the cluster, or null if it is not running. */

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.lightraft.cluster.Ports;
 import io.lightraft.common.NodeId;
+import io.lightraft.server.admin.ActuatorOperation;
+import io.lightraft.server.admin.ActuatorOperation.Argument;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -157,6 +159,12 @@ class SeveralInstancesTests {
         assertThat(most).hasValue(1);
     }
 
+    private static JsonNode post(EmbeddedAdmin admin, String operation, Argument argument, Object value) {
+        return JsonMapper.shared()
+                .valueToTree(
+                        ActuatorOperation.changes().get(operation).run(admin::parts, Map.of(argument, value), TIMEOUT));
+    }
+
     @Test
     void eachInstanceTakesNodesOutAndInAndLetsOthersLead() throws Exception {
         List<String> addresses = addresses();
@@ -172,15 +180,19 @@ class SeveralInstancesTests {
         try (Connection connection = nodes.get(other).dataSource().getConnection()) {
             connection.setAutoCommit(false);
             connection.createStatement().execute("CREATE TABLE t(a)");
-            JsonNode report = JsonMapper.shared().valueToTree(viaFollower.transactions(TIMEOUT));
+            JsonNode report = JsonMapper.shared()
+                    .valueToTree(
+                            ActuatorOperation.reports().get("transactions").run(viaFollower::parts, Map.of(), TIMEOUT));
             assertThat(report.path("leaderId").asInt()).isEqualTo(leader);
             UUID id = UUID.fromString(report.at("/holder/id").asString());
-            assertThat(viaFollower.rollBack(UUID.randomUUID(), TIMEOUT)).isNull();
-            assertThat(viaFollower.rollBack(id, TIMEOUT)).isNotNull();
+            assertThatThrownBy(() -> post(viaFollower, "rollback", Argument.ID, UUID.randomUUID()))
+                    .hasMessageContainingAll("404", "is not open");
+            assertThat(post(viaFollower, "rollback", Argument.ID, id).path("id").asString())
+                    .isEqualTo(id.toString());
             assertThatThrownBy(connection::commit).hasMessageContaining("an operator");
         }
 
-        JsonNode removed = JsonMapper.shared().valueToTree(viaFollower.remove(other, TIMEOUT));
+        JsonNode removed = post(viaFollower, "remove", Argument.NODE_ID, other);
         assertThat(removed.path("members").size()).isEqualTo(2);
         await().atMost(TIMEOUT).until(() -> nodes.get(leader).status().members().size() == 2);
         assertThatThrownBy(() -> nodes.get(leader).remove(other, TIMEOUT)).hasMessageContaining("member");

@@ -25,9 +25,8 @@ public class AdminConfiguration {
             Users users,
             ClusterView view,
             @Nullable ContinuousBackup backup) {
+        LeaderForwarding forwarding = new LeaderForwarding(status, new HttpWire(nodes));
         return new AdminApi(
-                new AdminApi.Parts(admin, database, users, view, backup),
-                new OperationsOnLeader(admin, backup),
-                new LeaderForwarding(status, nodes));
+                new AdminNode(admin, database, () -> users, view, backup, new MemberPolicy() {}, forwarding));
     }
 }

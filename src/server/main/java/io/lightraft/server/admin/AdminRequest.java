@@ -1,17 +1,11 @@
 package io.lightraft.server.admin;
 
-import io.lightraft.common.DurationText;
 import io.lightraft.common.NodeId;
 import io.lightraft.server.JsonErrors;
 import jakarta.servlet.http.HttpServletRequest;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpStatus;
-import org.springframework.web.server.ResponseStatusException;
-import org.springframework.web.util.UriComponentsBuilder;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.databind.JsonNode;
@@ -19,16 +13,15 @@ import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A request to {@code /admin}, with access to its parameters and its JSON body. The body is read as JSON whatever its
- * content type, as curl labels it a form. The servlet's parameters are not used, as they would consume the body as a
- * form.
+ * A request for an admin call, with access to its parameters and its JSON body. The body is read as JSON whatever its
+ * content type, as curl labels it a form.
  *
+ * @param route the call's {@link AdminCall#route}
  * @param variables the variable parts of its path, by name
  */
-record AdminRequest(HttpServletRequest request, Map<String, String> variables) {
+record AdminRequest(String route, Map<String, String> variables, Origin origin) {
 
     private static final int MAX_NODE_ID = 9999;
-    private static final int MAX_BODY_BYTES = 64 << 10;
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
     private static final ObjectReader JSON =
             JsonMapper.shared().reader().with(StreamReadFeature.STRICT_DUPLICATE_DETECTION);
@@ -38,20 +31,25 @@ record AdminRequest(HttpServletRequest request, Map<String, String> variables) {
     }
 
     Duration timeoutOr(Duration otherwise) {
-        @Nullable
-        String given = UriComponentsBuilder.newInstance()
-                .query(request.getQueryString())
-                .build()
-                .getQueryParams()
-                .getFirst("timeout");
-        if (given == null) {
-            return otherwise;
+        return origin.timeoutOr(otherwise);
+    }
+
+    /** Whether another instance of the application has forwarded it over the peer port. */
+    boolean isFromPeer() {
+        return origin instanceof Origin.Direct && origin.hops() > 0;
+    }
+
+    /** Returns the path below which its sender finds the other calls, for advice in an error. */
+    String root() {
+        return origin instanceof Origin.Http ? "/admin" : "/actuator/lightraft";
+    }
+
+    /** Returns the servlet's request, for code that only requests to the http port can reach. */
+    HttpServletRequest http() {
+        if (origin instanceof Origin.Http http) {
+            return http.request();
         }
-        Duration timeout = DurationText.parseOrSeconds(given);
-        if (timeout == null || timeout.isNegative()) {
-            throw Problem.badRequest("timeout must be a duration that is not negative, such as 500ms, 10s or 1m.");
-        }
-        return timeout;
+        throw new IllegalStateException(route + " did not come over HTTP");
     }
 
     /** Returns the path variable with this name. */
@@ -69,18 +67,10 @@ record AdminRequest(HttpServletRequest request, Map<String, String> variables) {
         return NodeId.of(Integer.parseInt(text));
     }
 
-    byte[] body() throws IOException {
-        byte[] body = request.getInputStream().readNBytes(MAX_BODY_BYTES + 1);
-        if (body.length > MAX_BODY_BYTES) {
-            throw new ResponseStatusException(HttpStatus.CONTENT_TOO_LARGE, "the body is longer than 64 KB.");
-        }
-        return body;
-    }
-
     /** The JSON object of the body. */
-    JsonNode json() throws IOException {
+    JsonNode json() {
         try {
-            JsonNode json = JSON.readTree(body());
+            JsonNode json = JSON.readTree(origin.body());
             if (json.isObject()) {
                 return json;
             }
@@ -91,7 +81,7 @@ record AdminRequest(HttpServletRequest request, Map<String, String> variables) {
     }
 
     /** Returns the node id in the body, which must have no other field. */
-    NodeId nodeId() throws IOException {
+    NodeId nodeId() {
         JsonNode json = json();
         JsonNode id = json.get("nodeId");
         if (id == null || json.size() != 1) {

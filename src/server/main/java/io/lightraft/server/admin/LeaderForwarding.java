@@ -1,72 +1,95 @@
 package io.lightraft.server.admin;
 
+import io.lightraft.common.NodeId;
+import io.lightraft.node.api.PeerCalls;
+import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.ReplicaStatus;
-import io.lightraft.node.api.ReplicaStatus.MemberStatus;
-import io.lightraft.server.NodeClient;
-import jakarta.servlet.http.HttpServletResponse;
-import java.io.IOException;
+import io.lightraft.server.admin.AdminCall.Action;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import javax.net.ssl.SSLHandshakeException;
-import okhttp3.Call;
-import okhttp3.Headers;
-import okhttp3.Response;
-import org.springframework.http.HttpStatus;
-import org.springframework.web.server.ResponseStatusException;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Forwards a request to the leader's http port, and returns its answer. It can't share the starter's way over the peer
- * port, because servers of older releases accept admin calls only here.
+ * Brings a call that needs the leader to it, for the server and the starter alike. Only the {@link Wire} differs: an
+ * application may have no http port, and a server of the previous release takes admin calls nowhere else. Thread-safe.
  */
-record LeaderForwarding(Supplier<ReplicaStatus> status, NodeClient client) implements AdminApi.Forwarding {
+public final class LeaderForwarding {
 
-    /** The header that counts how often a request was forwarded. */
-    private static final String HOPS_HEADER = "Lightraft-Forwarded";
+    /** Carries any request to the leader, and its answer back. */
+    interface Wire {
 
-    @Override
-    public boolean forwards(AdminRequest request, HttpServletResponse response) throws IOException {
-        ReplicaStatus now = status.get();
-        int hops = hops(request);
-        if (LeaderRouting.next(now, hops) == null) {
-            return false;
-        }
-        Duration timeout = LeaderRouting.waitFor(request.timeout());
-        String leader = leaderAddress(now);
-        byte[] body = request.body();
-        Headers.Builder headers = new Headers.Builder().add(HOPS_HEADER, String.valueOf(hops + 1));
-        Call call = client.forward(leader, request.request(), headers, body);
-        call.timeout().timeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
-        try (Response answer = call.execute()) {
-            byte[] json = answer.body().bytes();
-            response.setStatus(answer.code());
-            response.setContentType(answer.header("Content-Type", "application/json"));
-            response.getOutputStream().write(json);
-            return true;
-        } catch (SSLHandshakeException e) {
-            throw new ResponseStatusException(
-                    HttpStatus.BAD_GATEWAY,
-                    "the leader at " + leader + " is not trusted: " + NodeClient.reason(e) + ". Nothing was done.");
-        } catch (IOException e) {
-            throw new ResponseStatusException(
-                    HttpStatus.BAD_GATEWAY,
-                    "the leader at " + leader + " did not answer. Check GET /admin/members before retrying.");
+        /** Returns the leader's result, or throws its failure. */
+        Object send(AdminNode node, AdminRequest request, Leader leader, Duration wait);
+
+        /** Returns what the caller gets for a failure, on whichever node that has happened. */
+        default ReplicaException reported(ReplicaException failure) {
+            return failure;
         }
     }
 
-    private static int hops(AdminRequest request) {
+    /** The node to forward to, according to this status. */
+    record Leader(NodeId nodeId, ReplicaStatus status) {}
+
+    static final String CHANGING = "the leader is changing. Nothing was done; retry.";
+
+    /** Nodes that disagree about the leader must not pass a call back and forth forever. */
+    private static final int MAX_HOPS = 2;
+
+    /** Lets the leader report its own timeout before the wait for it ends. */
+    private static final Duration TIMEOUT_MARGIN = Duration.ofSeconds(2);
+
+    private final Supplier<ReplicaStatus> status;
+    private final Wire wire;
+
+    LeaderForwarding(Supplier<ReplicaStatus> status, Wire wire) {
+        this.status = status;
+        this.wire = wire;
+    }
+
+    /** Returns the forwarding of an application's node, whose peers pass what they receive to {@link PeerWire#answer}. */
+    public static LeaderForwarding overPeerPort(Supplier<ReplicaStatus> status, PeerCalls peers) {
+        return new LeaderForwarding(status, new PeerWire(peers));
+    }
+
+    /** Runs the action if this node leads, and otherwise forwards the request. */
+    Object answer(AdminNode node, AdminRequest request, Action onLeader) {
         try {
-            return Math.max(0, request.request().getIntHeader(HOPS_HEADER));
-        } catch (NumberFormatException e) {
-            throw Problem.badRequest("the header " + HOPS_HEADER + " must be a number. Only nodes need to set it.");
+            ReplicaStatus now = status.get();
+            NodeId leader = next(now, request.origin().hops());
+            return leader == null
+                    ? onLeader.answer(node, request)
+                    : wire.send(
+                            node,
+                            request,
+                            new Leader(leader, now),
+                            request.timeout().plus(TIMEOUT_MARGIN));
+        } catch (ReplicaException e) {
+            throw wire.reported(e);
         }
     }
 
-    private static String leaderAddress(ReplicaStatus now) {
-        return now.members().stream()
-                .filter(MemberStatus::leader)
-                .map(leader -> leader.member().httpAddress())
-                .findFirst()
-                .orElseThrow(() -> LeaderRouting.noLeader(now));
+    /**
+     * Returns the node to forward a call to, or null if this node leads and runs it.
+     *
+     * @param hops how often the call was forwarded already
+     * @throws ReplicaException.NoLeader if it can go nowhere
+     */
+    static @Nullable NodeId next(ReplicaStatus now, int hops) {
+        NodeId leader = now.leaderId();
+        if (leader == null) {
+            throw noLeader(now);
+        } else if (leader.equals(now.nodeId())) {
+            return null;
+        } else if (hops >= MAX_HOPS) {
+            throw new ReplicaException.NoLeader(CHANGING);
+        }
+        return leader;
+    }
+
+    static ReplicaException noLeader(ReplicaStatus now) {
+        return new ReplicaException.NoLeader(
+                now.impediment() == null
+                        ? "no leader is known. Nothing was done; retry when a majority of the voters is running."
+                        : now.impediment() + ".");
     }
 }

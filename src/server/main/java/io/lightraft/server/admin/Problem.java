@@ -28,6 +28,21 @@ final class Problem {
             int status,
             @Nullable String title) {}
 
+    /** The leader's answer to a forwarded request that has failed there. The client gets it unchanged. */
+    static final class OfLeader extends RuntimeException {
+
+        private final int status;
+        private final String contentType;
+        private final byte[] body;
+
+        OfLeader(int status, String contentType, byte[] body) {
+            super("the leader has answered " + status, null, false, false);
+            this.status = status;
+            this.contentType = contentType;
+            this.body = body;
+        }
+    }
+
     private Problem() {}
 
     static ResponseStatusException badRequest(String detail) {
@@ -35,6 +50,12 @@ final class Problem {
     }
 
     static void reply(Throwable failure, HttpServletRequest request, HttpServletResponse response) throws IOException {
+        if (failure instanceof OfLeader answer) {
+            response.setStatus(answer.status);
+            response.setContentType(answer.contentType);
+            response.getOutputStream().write(answer.body);
+            return;
+        }
         ProblemDetail problem = of(failure);
         if (problem.getStatus() == 500) {
             log.error("an admin request failed unexpectedly", failure);

@@ -1,22 +1,17 @@
 package io.lightraft.embedded.actuator;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.lightraft.backup.dump.Backups;
-import io.lightraft.backup.save.BackupStatus;
-import io.lightraft.backup.save.ContinuousBackup;
-import io.lightraft.common.NodeId;
 import io.lightraft.embedded.EmbeddedAdmin;
 import io.lightraft.embedded.EmbeddedNode;
 import io.lightraft.jdbc.hrana.LocalNode;
-import io.lightraft.node.api.LeaseMode;
 import io.lightraft.node.api.ReplicaException;
-import io.lightraft.server.admin.ClusterAdmin;
-import io.lightraft.server.console.ClusterView;
-import io.lightraft.sql.ClusterCommands;
-import io.lightraft.sql.Database;
+import io.lightraft.server.admin.ActuatorOperation;
+import io.lightraft.server.admin.ActuatorOperation.Argument;
+import io.lightraft.server.admin.AdminNode;
 import io.lightraft.sql.api.ReadOptions;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,37 +26,13 @@ import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.util.MimeTypeUtils;
+import org.springframework.web.server.ResponseStatusException;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * {@code /actuator/lightraft}: the operations for managing the cluster.
- *
- * <pre>
- * GET  /actuator/lightraft/cluster                the state of all nodes, with a summary
- * GET  /actuator/lightraft/statements             what each statement has cost the cluster
- * GET  /actuator/lightraft/slow                   the slow statements of all nodes
- * POST /actuator/lightraft/vacuum                 shrinks this instance's file
- * GET  /actuator/lightraft/backup                 the database, as a SQLite file
- * GET  /actuator/lightraft/backups                the status of the continuous backup
- * POST /actuator/lightraft/backups                makes and verifies a database copy for it
- * GET  /actuator/lightraft/transactions           the open transactions
- * POST /actuator/lightraft/rollback {"id": "…"}     ends one of them
- * GET  /actuator/lightraft/changes                the change feed and its consumers
- * POST /actuator/lightraft/forget   {"consumer": "mail"}   removes a consumer
- * GET  /actuator/lightraft/leases                 who may hold a read lease
- * POST /actuator/lightraft/leases   {"readLeases": "all"}  changes that
- * POST /actuator/lightraft/statistics {"autoAnalyze": false}   switches the planner's automatic statistics
- * POST /actuator/lightraft/verify                 compares the content of all nodes
- * POST /actuator/lightraft/trust    {"nodeId": 1}   rebuilds the nodes that differ from it
- * POST /actuator/lightraft/leader   {"nodeId": 1}   transfers leadership
- * POST /actuator/lightraft/remove   {"nodeId": 2}   removes a node
- * POST /actuator/lightraft/add      {"nodeId": 2}   adds a node listed in lightraft.nodes
- * POST /actuator/lightraft/skip     {"index": 17}   skips an entry that no node can apply
- * POST /actuator/lightraft/allow    {"index": 17}   accepts that entry's statements again
- * </pre>
- *
- * <p>Each answers with the result of its operation in {@link ClusterAdmin}. A POST also repeats what was done.
+ * {@code /actuator/lightraft}: the admin calls that have a name as an {@link ActuatorOperation}, and at {@code GET backup}
+ * the database as a SQLite file. Each answers with the result of its call. A POST also repeats what was done.
  */
 @Endpoint(id = "lightraft")
 public final class LightraftEndpoint {
@@ -69,12 +40,8 @@ public final class LightraftEndpoint {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration MAX_TIMEOUT = Duration.ofDays(1);
 
-    private static final List<String> REPORTS =
-            List.of("cluster", "statements", "slow", "transactions", "changes", "backups", "leases");
-
-    @JsonInclude(JsonInclude.Include.NON_NULL)
-    private record Done(
-            String done, @Nullable Integer nodeId, @Nullable Long index) {}
+    /** The arguments that the answer to a POST repeats. */
+    private static final List<Argument> REPEATED = List.of(Argument.NODE_ID, Argument.INDEX);
 
     private record Refusal(int status, String detail) {}
 
@@ -91,16 +58,9 @@ public final class LightraftEndpoint {
      */
     @ReadOperation(produces = {"application/octet-stream", "application/json"})
     public @Nullable Object read(@Selector String what) throws IOException {
-        if (REPORTS.contains(what)) {
-            WebEndpointResponse<?> reply = attempt(() -> switch (what) {
-                case "cluster" -> reply(200, part(ClusterView.class).state());
-                case "statements" -> reply(200, part(ClusterView.class).statements());
-                case "slow" -> reply(200, part(ClusterView.class).slowStatements());
-                case "backups" -> backups(false);
-                case "leases" -> reply(200, leases());
-                case "changes" -> reply(200, part(ClusterAdmin.class).changes(TIMEOUT));
-                default -> reply(200, part(EmbeddedAdmin.class).transactions(TIMEOUT));
-            });
+        ActuatorOperation report = ActuatorOperation.reports().get(what);
+        if (report != null) {
+            WebEndpointResponse<?> reply = attempt(() -> reply(200, report.run(this::parts, Map.of(), TIMEOUT)));
             return new WebEndpointResponse<>(reply.getBody(), reply.getStatus(), MimeTypeUtils.APPLICATION_JSON);
         }
         Backups backups = node.part(Backups.class);
@@ -120,7 +80,7 @@ public final class LightraftEndpoint {
      * @param consumer the consumer of changes to remove
      * @param readLeases who may hold a read lease: none, leader or all
      * @param autoAnalyze whether the leader keeps the planner's statistics current
-     * @param timeout how long verify, vacuum or an operation on a node may take, such as {@code 20m}
+     * @param timeout how long the operation may take, such as {@code 20m}
      */
     @WriteOperation
     public WebEndpointResponse<?> run(
@@ -137,126 +97,48 @@ public final class LightraftEndpoint {
         if (time.isNegative() || time.isZero() || time.compareTo(MAX_TIMEOUT) > 0) {
             return refusal(400, "the timeout must be positive, and at most a day. Send {\"timeout\": \"20m\"}");
         }
-        return attempt(() -> switch (operation) {
-            case "verify" -> reply(200, part(ClusterAdmin.class).verify(time));
-            case "vacuum" -> reply(200, part(ClusterAdmin.class).vacuum(time), new Done("vacuum", null, null));
-            case "backups" -> backups(true);
-            case "leader", "remove", "add", "trust" ->
-                nodeId == null
-                        ? refusal(400, "the node id is missing. Send {\"nodeId\": 1}")
-                        : reply(200, onNode(operation, nodeId, time), new Done(operation, nodeId, null));
-            case "skip", "allow" ->
-                index == null
-                        ? refusal(400, "the index of the log entry is missing. Send {\"index\": 17}")
-                        : reply(200, onEntry(operation, index, missing), new Done(operation, null, index));
-            case "rollback" ->
-                id == null ? refusal(400, "the transaction id is missing. Send {\"id\": \"…\"}") : rollBack(id);
-            case "forget" ->
-                consumer == null
-                        ? refusal(400, "the consumer is missing. Send {\"consumer\": \"mail\"}")
-                        : forget(consumer);
-            case "leases" ->
-                readLeases == null
-                        ? refusal(400, "the value is missing. Send {\"readLeases\": \"all\"}")
-                        : changeLeases(readLeases);
-            case "statistics" ->
-                autoAnalyze == null
-                        ? refusal(400, "the value is missing. Send {\"autoAnalyze\": false}")
-                        : switchStatistics(autoAnalyze);
-            default ->
-                refusal(
-                        404,
-                        "unknown operation. Use verify, trust, vacuum, backups, leader, add, remove, skip, allow, rollback, forget, leases or statistics.");
-        });
-    }
-
-    private WebEndpointResponse<?> backups(boolean copy) {
-        EmbeddedAdmin admin = part(EmbeddedAdmin.class);
-        ContinuousBackup backup = node.part(ContinuousBackup.class);
-        if (backup == null) {
-            return refusal(404, "continuous backup is not configured on this instance. Set lightraft.backup.to.");
+        ActuatorOperation change = ActuatorOperation.changes().get(operation);
+        if (change == null) {
+            return refusal(
+                    404,
+                    "unknown operation. Use one of: "
+                            + String.join(", ", ActuatorOperation.changes().keySet()) + ".");
         }
-        if (copy) {
-            admin.askForCopy(TIMEOUT);
-            return reply(200, backup.status(), new Done("backups", null, null));
-        }
-        BackupStatus status = backup.status();
-        return status == null
-                ? refusal(503, "the leader has not reported the backup's status yet. Retry in a second.")
-                : reply(200, status);
+        Map<Argument, @Nullable Object> arguments = new EnumMap<>(Argument.class);
+        arguments.put(Argument.NODE_ID, nodeId);
+        arguments.put(Argument.INDEX, index);
+        arguments.put(Argument.MISSING, missing == null ? null : nodeIds(missing));
+        arguments.put(Argument.ID, id);
+        arguments.put(Argument.CONSUMER, consumer);
+        arguments.put(Argument.READ_LEASES, readLeases);
+        arguments.put(Argument.AUTO_ANALYZE, autoAnalyze);
+
+        Map<String, @Nullable Object> done = new LinkedHashMap<>(Map.of("done", operation));
+        REPEATED.stream().filter(change::takes).forEach(argument -> done.put(argument.key(), arguments.get(argument)));
+        return attempt(() -> reply(200, change.run(this::parts, arguments, time), done));
     }
 
-    private @Nullable Object onNode(String operation, int nodeId, Duration timeout) {
-        EmbeddedAdmin admin = part(EmbeddedAdmin.class);
-        return switch (operation) {
-            case "add" -> admin.add(nodeId, timeout);
-            case "trust" -> part(ClusterAdmin.class).trust(NodeId.of(nodeId), timeout);
-            case "remove" -> admin.remove(nodeId, timeout);
-            default -> admin.lead(NodeId.of(nodeId), timeout);
-        };
-    }
-
-    private Object onEntry(String operation, long index, @Nullable String missing) {
-        ClusterAdmin admin = part(ClusterAdmin.class);
-        if (operation.equals("skip")) {
-            return admin.skip(index, missing == null ? List.of() : nodeIds(missing), TIMEOUT);
-        }
-        admin.allow(index, TIMEOUT);
-        return admin.skipped();
-    }
-
-    private WebEndpointResponse<?> rollBack(UUID id) {
-        Object ended = part(EmbeddedAdmin.class).rollBack(id, TIMEOUT);
-        return ended == null
-                ? refusal(404, "transaction " + id + " is not open. It may have ended already.")
-                : reply(200, ended, new Done("rollback", null, null));
-    }
-
-    private WebEndpointResponse<?> forget(String consumer) {
-        Object removed = part(ClusterAdmin.class).removeConsumer(consumer, TIMEOUT);
-        return removed == null
-                ? refusal(404, "there is no such consumer. GET /actuator/lightraft/changes lists them.")
-                : reply(200, removed, new Done("forget", null, null));
-    }
-
-    private WebEndpointResponse<?> changeLeases(String label) {
-        part(Database.class)
-                .commands()
-                .changeSettings(
-                        Map.of(LeaseMode.SETTING, LeaseMode.ofLabel(label).number()), TIMEOUT);
-        return reply(200, leases(), new Done("leases", null, null));
-    }
-
-    private WebEndpointResponse<?> switchStatistics(boolean on) {
-        part(Database.class).commands().changeSettings(Map.of(ClusterCommands.AUTO_ANALYZE, on ? 1L : 0L), TIMEOUT);
-        return reply(200, Map.of(ClusterCommands.AUTO_ANALYZE, on), new Done("statistics", null, null));
-    }
-
-    private Map<String, String> leases() {
-        long number =
-                part(Database.class).commands().settings().getOrDefault(LeaseMode.SETTING, LeaseMode.NONE.number());
-        return Map.of(LeaseMode.SETTING, LeaseMode.of(number).label());
-    }
-
-    private static List<NodeId> nodeIds(String text) {
+    private static List<Integer> nodeIds(String text) {
         return Pattern.compile("\\d{1,9}")
                 .matcher(text)
                 .results()
-                .map(number -> NodeId.of(Integer.parseInt(number.group())))
+                .map(number -> Integer.parseInt(number.group()))
                 .toList();
     }
 
-    private <T> T part(Class<T> type) {
-        T part = node.part(type);
-        if (part == null) {
+    private AdminNode parts() {
+        EmbeddedAdmin admin = node.part(EmbeddedAdmin.class);
+        if (admin == null) {
             throw new ReplicaException.Stopped(LocalNode.NOT_RUNNING);
         }
-        return part;
+        return admin.parts();
     }
 
     private static WebEndpointResponse<?> attempt(Supplier<WebEndpointResponse<?>> operation) {
         try {
             return operation.get();
+        } catch (ResponseStatusException e) {
+            return refusal(e.getStatusCode().value(), e.getReason());
         } catch (ReplicaException e) {
             return refusal(e instanceof ReplicaException.Stopped ? 503 : 409, e.getMessage());
         }
@@ -267,12 +149,10 @@ public final class LightraftEndpoint {
     }
 
     /** Merges the fields of results. Our own mapper converts them, so the application's JSON settings don't apply. */
-    private static WebEndpointResponse<?> reply(int status, @Nullable Object... results) {
+    private static WebEndpointResponse<?> reply(int status, Object... results) {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         for (Object result : results) {
-            if (result != null) {
-                fields.putAll(JsonMapper.shared().convertValue(result, new TypeReference<Map<String, Object>>() {}));
-            }
+            fields.putAll(JsonMapper.shared().convertValue(result, new TypeReference<Map<String, Object>>() {}));
         }
         return new WebEndpointResponse<>(fields, status);
     }

@@ -1,41 +1,46 @@
 package io.lightraft.server.admin;
 
 import io.lightraft.node.api.LeaseMode;
-import java.io.IOException;
-import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
-import java.util.function.Supplier;
-import org.springframework.http.HttpMethod;
 import tools.jackson.databind.JsonNode;
 
-/**
- * {@code /admin/settings}: the settings that all nodes share, as {@code {"statementBytes":33554432, …}}. GET returns
- * this node's view of them. POST changes the settings in the body, and returns all of them once the change is in force
- * here. Changes go through the log, so any node accepts them.
- */
-record SettingsRoutes(Supplier<Map<String, Long>> settings, BiConsumer<Map<String, Long>, Duration> change) {
+/** The actions for the settings that all nodes share, which are written as {@code {"statementBytes":33554432, …}}. */
+final class SettingsActions {
 
-    List<AdminRoute> all() {
-        return List.of(
-                new AdminRoute(HttpMethod.GET, "settings", false, request -> shown()),
-                new AdminRoute(HttpMethod.POST, "settings", false, this::change));
-    }
+    private SettingsActions() {}
 
-    private Object change(AdminRequest request) throws IOException {
-        change.accept(changes(request.json()), request.timeout());
-        return shown();
-    }
-
-    private Map<String, Object> shown() {
+    /** Returns this node's view of the settings. */
+    static Map<String, Object> show(AdminNode node, AdminRequest request) {
         Map<String, Object> shown = new LinkedHashMap<>();
-        settings.get()
+        node.database()
+                .commands()
+                .settings()
                 .forEach((name, value) -> shown.put(
                         name,
                         name.equals(LeaseMode.SETTING) ? LeaseMode.of(value).label() : value));
         return shown;
+    }
+
+    /** Changes the settings in the body, and returns all of them once the change is in force here. */
+    static Object change(AdminNode node, AdminRequest request) {
+        node.database().commands().changeSettings(changes(request.json()), request.timeout());
+        return show(node, request);
+    }
+
+    static Object showLeases(AdminNode node, AdminRequest request) {
+        return Map.of(LeaseMode.SETTING, show(node, request).getOrDefault(LeaseMode.SETTING, LeaseMode.NONE.label()));
+    }
+
+    static Object changeLeases(AdminNode node, AdminRequest request) {
+        change(node, request);
+        return showLeases(node, request);
+    }
+
+    /** Like {@link #change}, but returns only the settings in the body, as they are written there. */
+    static Object changeAndRepeat(AdminNode node, AdminRequest request) {
+        change(node, request);
+        return request.json();
     }
 
     static Map<String, Long> changes(JsonNode json) {

@@ -11,7 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-class LeaderRoutingTests {
+class LeaderForwardingTests {
 
     private static final NodeId SELF = NodeId.of(0);
     private static final NodeId OTHER = NodeId.of(1);
@@ -38,23 +38,23 @@ class LeaderRoutingTests {
 
     @Test
     void theLeaderRunsACallHoweverOftenItWasForwarded() {
-        assertThat(LeaderRouting.next(status(SELF, null), 0)).isNull();
-        assertThat(LeaderRouting.next(status(SELF, null), 2)).isNull();
+        assertThat(LeaderForwarding.next(status(SELF, null), 0)).isNull();
+        assertThat(LeaderForwarding.next(status(SELF, null), 2)).isNull();
     }
 
     @Test
     void aCallIsForwardedAtMostTwice() {
-        assertThat(LeaderRouting.next(status(OTHER, null), 0)).isEqualTo(OTHER);
-        assertThat(LeaderRouting.next(status(OTHER, null), 1)).isEqualTo(OTHER);
-        assertThatThrownBy(() -> LeaderRouting.next(status(OTHER, null), 2))
+        assertThat(LeaderForwarding.next(status(OTHER, null), 0)).isEqualTo(OTHER);
+        assertThat(LeaderForwarding.next(status(OTHER, null), 1)).isEqualTo(OTHER);
+        assertThatThrownBy(() -> LeaderForwarding.next(status(OTHER, null), 2))
                 .isInstanceOf(ReplicaException.NoLeader.class)
                 .hasMessageContaining("leader is changing");
     }
 
     @Test
     void withoutALeaderTheFailureNamesTheCauseIfItIsKnown() {
-        assertThatThrownBy(() -> LeaderRouting.next(status(null, null), 0)).hasMessageContaining("no leader");
-        assertThatThrownBy(() -> LeaderRouting.next(status(null, "the disk is full"), 0))
+        assertThatThrownBy(() -> LeaderForwarding.next(status(null, null), 0)).hasMessageContaining("no leader");
+        assertThatThrownBy(() -> LeaderForwarding.next(status(null, "the disk is full"), 0))
                 .hasMessageContaining("disk is full");
     }
 }

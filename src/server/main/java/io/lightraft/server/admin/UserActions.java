@@ -1,19 +1,16 @@
 package io.lightraft.server.admin;
 
 import io.lightraft.server.access.UserRole;
-import io.lightraft.server.access.Users;
 import io.lightraft.server.access.Users.Limits;
 import io.lightraft.server.access.Users.UserDescription;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpMethod;
 import tools.jackson.databind.JsonNode;
 
-/** {@code /admin/users}: manages users and their tokens. Changes go through the log, so any node accepts them. */
-record UserRoutes(Users users) {
+/** The actions of {@code /admin/users}, which manage users and their tokens. */
+final class UserActions {
 
     private static final int USUAL_DAYS = 365;
     private static final int MAX_DAYS = 36_500;
@@ -27,23 +24,20 @@ record UserRoutes(Users users) {
 
     record NewToken(String token) {}
 
-    List<AdminRoute> all() {
-        return List.of(
-                new AdminRoute(HttpMethod.GET, "users", false, request -> list()),
-                new AdminRoute(HttpMethod.POST, "users", false, this::save),
-                new AdminRoute(HttpMethod.DELETE, "users/{name}", false, request -> {
-                    users.remove(request.path("name"), request.timeout());
-                    return list();
-                }),
-                new AdminRoute(HttpMethod.POST, "users/{name}/tokens", false, this::newToken),
-                new AdminRoute(HttpMethod.DELETE, "users/{name}/tokens/{token}", false, request -> {
-                    users.removeToken(request.path("name"), request.path("token"), request.timeout());
-                    return list();
-                }));
+    private UserActions() {}
+
+    static Object remove(AdminNode node, AdminRequest request) {
+        node.users().get().remove(request.path("name"), request.timeout());
+        return list(node, request);
     }
 
-    private UserList list() {
-        return new UserList(users.describe().entrySet().stream()
+    static Object removeToken(AdminNode node, AdminRequest request) {
+        node.users().get().removeToken(request.path("name"), request.path("token"), request.timeout());
+        return list(node, request);
+    }
+
+    static UserList list(AdminNode node, AdminRequest request) {
+        return new UserList(node.users().get().describe().entrySet().stream()
                 .map(user -> describe(user.getKey(), user.getValue()))
                 .toList());
     }
@@ -61,7 +55,7 @@ record UserRoutes(Users users) {
                 tokens);
     }
 
-    private Object save(AdminRequest request) throws IOException {
+    static Object save(AdminNode node, AdminRequest request) {
         JsonNode json = request.json();
         if (!Set.of("name", "role", "password", "workMs", "statements").containsAll(json.propertyNames())) {
             throw Problem.badRequest(
@@ -73,8 +67,8 @@ record UserRoutes(Users users) {
             throw Problem.badRequest("the body must be {\"name\":\"ann\",\"role\":\"write\",\"password\":\"…\"}.");
         }
         Limits limits = new Limits(limit(json, "workMs"), limit(json, "statements"));
-        users.save(name, role(role), text(json, "password"), limits, request.timeout());
-        return list();
+        node.users().get().save(name, role(role), text(json, "password"), limits, request.timeout());
+        return list(node, request);
     }
 
     private static @Nullable String text(JsonNode json, String name) {
@@ -102,12 +96,12 @@ record UserRoutes(Users users) {
         throw Problem.badRequest("role must be metrics, read, write or admin.");
     }
 
-    private Object newToken(AdminRequest request) throws IOException {
+    static Object newToken(AdminNode node, AdminRequest request) {
         JsonNode days = request.json().path("days");
         if (!days.isMissingNode() && (!days.isInt() || days.asInt() < 1 || days.asInt() > MAX_DAYS)) {
             throw Problem.badRequest("days must be a number from 1 to " + MAX_DAYS + ".");
         }
         Duration life = Duration.ofDays(days.asInt(USUAL_DAYS));
-        return new NewToken(users.newToken(request.path("name"), life, request.timeout()));
+        return new NewToken(node.users().get().newToken(request.path("name"), life, request.timeout()));
     }
 }

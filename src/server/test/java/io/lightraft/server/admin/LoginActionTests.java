@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
 
-class ClusterRoutesTests {
+class LoginActionTests {
 
     @Test
     void onlyAPasswordGivesAToken() {
-        assertThatNoException().isThrownBy(() -> ClusterRoutes.refuseToken("Basic YW5uOnNlY3JldA=="));
-        assertThatNoException().as("without users").isThrownBy(() -> ClusterRoutes.refuseToken(null));
+        assertThatNoException().isThrownBy(() -> LoginAction.refuseToken("Basic YW5uOnNlY3JldA=="));
+        assertThatNoException().as("without users").isThrownBy(() -> LoginAction.refuseToken(null));
         for (String token : new String[] {"Bearer console-1.2", "bearer 1.2"}) {
-            assertThatThrownBy(() -> ClusterRoutes.refuseToken(token)).hasMessageContaining("403");
+            assertThatThrownBy(() -> LoginAction.refuseToken(token)).hasMessageContaining("403");
         }
     }
 }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.web.server.ResponseStatusException;
 import tools.jackson.databind.json.JsonMapper;
 
-class SettingsRoutesTests {
+class SettingsActionsTests {
 
     @Test
     void aSettingIsANumberOrASwitch() {
@@ -27,7 +27,7 @@ class SettingsRoutesTests {
     }
 
     private static Map<String, Long> changes(String body) {
-        return SettingsRoutes.changes(new JsonMapper().readTree(body));
+        return SettingsActions.changes(new JsonMapper().readTree(body));
     }
 
     private static String refused(String body) {
