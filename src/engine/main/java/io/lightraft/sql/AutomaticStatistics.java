@@ -46,7 +46,6 @@ final class AutomaticStatistics {
     private final TableSizes sizes;
     private final Reads reads;
     private final ReaderPool readers;
-    private final ClusterCommands commands;
     private final StatisticsStore store;
 
     /** The rows that were written to each table since it was measured. All names here are in lower case. */
@@ -58,16 +57,15 @@ final class AutomaticStatistics {
     /** The tables whose operator was told that their statistics are far off. */
     private final Set<String> reported = new HashSet<>();
 
-    AutomaticStatistics(Reads reads, ReaderPool readers, ClusterCommands commands, StatisticsStore store) {
+    AutomaticStatistics(Reads reads, ReaderPool readers, StatisticsStore store) {
         this.reads = reads;
         this.readers = readers;
-        this.commands = commands;
         this.store = store;
         sizes = new TableSizes(reads);
     }
 
     void update() throws IOException {
-        if (!commands.analyzesAutomatically()) {
+        if (!readers.limits().analyzesAutomatically()) {
             return;
         }
         SchemaCatalog catalog = readers.analyzer().schema().catalog();

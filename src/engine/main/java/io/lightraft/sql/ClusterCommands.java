@@ -13,6 +13,7 @@ import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.LongCommand;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.connection.ClusterLimits;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,11 +35,6 @@ public final class ClusterCommands {
 
     /** The first version of the rules in which a command can be sent in parts. */
     private static final int RULES_WITH_PARTS = 2;
-
-    /** The setting that switches automatic statistics. No entry depends on it, so it is kept in the registry. */
-    public static final String AUTO_ANALYZE = "autoAnalyze";
-
-    private static final String AUTO_ANALYZE_OFF = "off/" + AUTO_ANALYZE;
 
     private final Replicator<List<StatementResult>> replicator;
     private final ReaderPool readers;
@@ -75,13 +71,7 @@ public final class ClusterCommands {
      * steps}, {@code statementBytes} and others. {@code foreignKeys} is 0 or 1.
      */
     public Map<String, Long> settings() {
-        Map<String, Long> settings = new LinkedHashMap<>(readers.limits().settingsByName());
-        settings.put(AUTO_ANALYZE, analyzesAutomatically() ? 1L : 0L);
-        return settings;
-    }
-
-    boolean analyzesAutomatically() {
-        return !readers.registry().containsKey(AUTO_ANALYZE_OFF);
+        return readers.limits().settingsByName();
     }
 
     /**
@@ -91,18 +81,24 @@ public final class ClusterCommands {
      */
     public void changeSettings(Map<String, Long> changes, Duration timeout) {
         checkTrusted();
-        Map<String, Long> limits = new LinkedHashMap<>(changes);
-        Long autoAnalyze = limits.remove(AUTO_ANALYZE);
-        limits.forEach(readers.limits()::check);
-        if (autoAnalyze != null && autoAnalyze != 0 && autoAnalyze != 1) {
-            throw new ReplicaException.Rejected(
-                    AUTO_ANALYZE + " must be 0 or 1, but is " + autoAnalyze + ". Nothing was changed.");
+        changes.forEach(readers.limits()::check);
+        Deadline deadline = Deadline.in(timeout);
+        if (rules().changesAutoAnalyzeAsSetting()) {
+            propose(new Command.ChangeSettings(changes), deadline);
+        } else {
+            changeUnderOldRules(changes, deadline);
         }
-        if (!limits.isEmpty()) {
-            propose(new Command.ChangeSettings(limits), Deadline.in(timeout));
+    }
+
+    /** Nodes of the previous release would ignore {@code autoAnalyze} among the other settings. */
+    private void changeUnderOldRules(Map<String, Long> changes, Deadline deadline) {
+        Map<String, Long> others = new LinkedHashMap<>(changes);
+        Long autoAnalyze = others.remove(ClusterLimits.AUTO_ANALYZE);
+        if (!others.isEmpty()) {
+            propose(new Command.ChangeSettings(others), deadline);
         }
         if (autoAnalyze != null) {
-            register(AUTO_ANALYZE_OFF, autoAnalyze == 0 ? "1" : null, timeout);
+            propose(Command.Register.ofAutoAnalyze(autoAnalyze != 0), deadline);
         }
     }
 

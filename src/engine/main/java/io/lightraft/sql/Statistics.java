@@ -52,7 +52,7 @@ final class Statistics {
     }
 
     AutomaticStatistics automatic() {
-        return new AutomaticStatistics(reads, readers, commands, store);
+        return new AutomaticStatistics(reads, readers, store);
     }
 
     /** Analyzes the tables whose statistics are missing or outdated. A failure is only logged: it loses nothing. */

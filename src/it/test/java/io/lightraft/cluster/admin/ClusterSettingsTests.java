@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.lightraft.cluster.fixture.GrowingCluster;
+import io.lightraft.cluster.fixture.HttpSql;
 import io.lightraft.cluster.fixture.LocalCluster;
+import io.lightraft.cluster.fixture.NcClient;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -72,6 +74,30 @@ class ClusterSettingsTests {
                                     cluster.http(other).get("/admin/cluster").text())
                             .contains("\"held\":false")
                             .doesNotContain("\"held\":true"));
+        }
+    }
+
+    @Test
+    void anOpenTransactionSurvivesASwitchOfAutoAnalyze() throws Exception {
+        try (LocalCluster cluster = new LocalCluster(directory, 30_000)) {
+            cluster.startAll();
+            int leader = cluster.awaitLeader();
+            HttpSql http = cluster.http(leader);
+            http.run("CREATE TABLE t(a)");
+            assertThat(http.post("/admin/settings", "{\"autoAnalyze\":2}").status())
+                    .isEqualTo(422);
+            assertThat(http.post("/admin/settings", "{\"autoAnalyse\":0}").text())
+                    .contains("unknown setting", "autoAnalyze");
+
+            try (NcClient client = cluster.nc(leader)) {
+                client.ask("BEGIN ISOLATION LEVEL READ COMMITTED; INSERT INTO t VALUES(1)");
+                assertThat(http.post("/admin/settings", "{\"autoAnalyze\":false}")
+                                .text())
+                        .contains("\"autoAnalyze\":0");
+                client.ask("COMMIT");
+            }
+
+            assertThat(http.rows("SELECT a FROM t")).containsExactly("1");
         }
     }
 

@@ -132,6 +132,7 @@ final class OpenDatabase {
 
     void readRegistry() {
         registry = InternalTables.registry(writer.jdbc());
+        limits = InternalTables.readLimits(writer.jdbc()); // some settings are stored in the registry
     }
 
     Path file() {

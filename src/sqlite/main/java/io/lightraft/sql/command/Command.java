@@ -3,6 +3,7 @@ package io.lightraft.sql.command;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -176,7 +177,16 @@ public sealed interface Command {
     }
 
     /** Changes the limits and settings of the cluster, by their names in lightraft.toml. */
-    record ChangeSettings(Map<String, Long> changes) implements Command {}
+    record ChangeSettings(Map<String, Long> changes) implements Command {
+
+        /** The settings that no statement's result depends on, so that open transactions survive their change. */
+        private static final Set<String> OF_PLANS = Set.of("autoAnalyze");
+
+        @Override
+        public boolean onlyChangesPlans() {
+            return !changes.isEmpty() && OF_PLANS.containsAll(changes.keySet());
+        }
+    }
 
     /**
      * Stores a short text under a name, outside the users' tables: a user's rights, for example.
@@ -190,6 +200,13 @@ public sealed interface Command {
 
         public static final String USER_PREFIX = "user/";
         public static final String TOKEN_PREFIX = "token/";
+
+        /** The name that is present while the setting {@code autoAnalyze} is off. All releases must share it. */
+        public static final String AUTO_ANALYZE_OFF = "off/autoAnalyze";
+
+        public static Register ofAutoAnalyze(boolean on) {
+            return new Register(AUTO_ANALYZE_OFF, on ? null : "1");
+        }
 
         public static boolean isOfLogin(String name) {
             return name.startsWith(USER_PREFIX) || name.startsWith(TOKEN_PREFIX);

@@ -297,6 +297,11 @@ public record Rules(int version) {
         return areAtLeast(10);
     }
 
+    /** Whether {@link Command.ChangeSettings} can change {@code autoAnalyze}. Before, a {@link Command.Register} did. */
+    public boolean changesAutoAnalyzeAsSetting() {
+        return areAtLeast(10);
+    }
+
     /** Whether a write set breaks a foreign key only if it adds an orphan. Before, some old orphans refused it too. */
     public boolean ignoresOldOrphans() {
         return areAtLeast(10);

@@ -10,7 +10,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The limits and settings that affect results, and so must be equal on all nodes. They are stored in the database
+ * The limits and settings that must be equal on all nodes, mostly because they affect results. They are stored in the database
  * itself, set when it is created, and changed by a log entry.
  *
  * @param steps how many instructions of SQLite's virtual machine one entry may take at most; a heavier write is run as a
@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param changeBytes the maximum size of the change feed. Like {@code changeKeepMillis}, it is 0 before version 5 of the
  *     rules, and in a seed: every feed begins with the defaults, also in a cluster that is upgraded
  * @param readLeases who may hold a read lease; null before version 8 of the rules, and in a seed
+ * @param autoAnalyze whether the leader keeps the planner's statistics current; null in a seed
  */
 public record ClusterLimits(
         long steps,
@@ -34,7 +35,11 @@ public record ClusterLimits(
         boolean foreignKeys,
         long changeKeepMillis,
         long changeBytes,
-        @Nullable LeaseMode readLeases) {
+        @Nullable LeaseMode readLeases,
+        @Nullable Boolean autoAnalyze) {
+
+    /** The name of the setting that switches automatic statistics. */
+    public static final String AUTO_ANALYZE = "autoAnalyze";
 
     public static final long DEFAULT_CHANGE_KEEP_MILLIS = 60 * 60 * 1000L;
     public static final long DEFAULT_CHANGE_BYTES = 1L << 30;
@@ -63,7 +68,9 @@ public record ClusterLimits(
             "changeBytes",
             new long[] {1024, 1L << 40},
             LeaseMode.SETTING,
-            new long[] {LeaseMode.NONE.number(), LeaseMode.ALL.number()});
+            new long[] {LeaseMode.NONE.number(), LeaseMode.ALL.number()},
+            AUTO_ANALYZE,
+            new long[] {0, 1});
 
     /** Creates a seed for a new database. */
     public ClusterLimits(
@@ -73,7 +80,17 @@ public record ClusterLimits(
             int maxValueBytes,
             long keyLifetimeMillis,
             boolean foreignKeys) {
-        this(steps, maxReturnedBytes, maxStatementBytes, maxValueBytes, keyLifetimeMillis, foreignKeys, 0, 0, null);
+        this(
+                steps,
+                maxReturnedBytes,
+                maxStatementBytes,
+                maxValueBytes,
+                keyLifetimeMillis,
+                foreignKeys,
+                0,
+                0,
+                null,
+                null);
     }
 
     public boolean hasChangeFeed() {
@@ -96,7 +113,26 @@ public record ClusterLimits(
                 foreignKeys,
                 changeKeepMillis,
                 changeBytes,
-                mode);
+                mode,
+                autoAnalyze);
+    }
+
+    public ClusterLimits withAutoAnalyze(boolean on) {
+        return new ClusterLimits(
+                steps,
+                maxReturnedBytes,
+                maxStatementBytes,
+                maxValueBytes,
+                keyLifetimeMillis,
+                foreignKeys,
+                changeKeepMillis,
+                changeBytes,
+                readLeases,
+                on);
+    }
+
+    public boolean analyzesAutomatically() {
+        return autoAnalyze == null || autoAnalyze;
     }
 
     public ClusterLimits withChangeFeed(long keepMillis, long bytes) {
@@ -109,7 +145,8 @@ public record ClusterLimits(
                 foreignKeys,
                 keepMillis,
                 bytes,
-                readLeases);
+                readLeases,
+                autoAnalyze);
     }
 
     /** All values, by their names in lightraft.toml. In a fixed order, as the running hash begins with them. */
@@ -127,6 +164,9 @@ public record ClusterLimits(
         }
         if (readLeases != null) {
             settings.put(LeaseMode.SETTING, readLeases.number());
+        }
+        if (autoAnalyze != null) {
+            settings.put(AUTO_ANALYZE, autoAnalyze ? 1L : 0L);
         }
         return settings;
     }
@@ -171,6 +211,7 @@ public record ClusterLimits(
                 enforced,
                 changeKeepMillis,
                 changeBytes,
-                readLeases);
+                readLeases,
+                autoAnalyze);
     }
 }

@@ -6,6 +6,7 @@ import io.lightraft.node.api.LeaseMode;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.state.StateMachine.AppliedPosition;
 import io.lightraft.raft.api.ConfState;
+import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.SqliteConnections;
@@ -254,7 +255,8 @@ public final class InternalTables {
 
     public static ClusterLimits readLimits(JdbcTemplate jdbc) {
         Rules rules = new Rules(version(jdbc));
-        ClusterLimits seeded = readSeededLimits(jdbc);
+        ClusterLimits seeded =
+                readSeededLimits(jdbc).withAutoAnalyze(!registry(jdbc).containsKey(Command.Register.AUTO_ANALYZE_OFF));
         if (!rules.hasChangeFeed()) {
             return seeded;
         }
@@ -294,6 +296,11 @@ public final class InternalTables {
         Long leases = settings.get(LeaseMode.SETTING);
         if (leases != null && new Rules(version(writer.jdbc())).hasReadLeases()) {
             register(writer, LeaseMode.SETTING, leases.toString());
+        }
+        Long autoAnalyze = settings.get(ClusterLimits.AUTO_ANALYZE);
+        if (autoAnalyze != null && new Rules(version(writer.jdbc())).changesAutoAnalyzeAsSetting()) {
+            Command.Register stored = Command.Register.ofAutoAnalyze(autoAnalyze != 0);
+            register(writer, stored.name(), stored.value());
         }
     }
 

@@ -6,6 +6,7 @@ import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.ClusterLimits;
 import java.nio.file.Path;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -58,6 +59,32 @@ class RegistryTests {
 
         assertThat(node.writeGate().generation()).isGreaterThan(generation);
         assertThat(Log.run(node, INSERT)).containsExactly(new StatementResult.Changed(1, 1));
+    }
+
+    @Test
+    void autoAnalyzeKeepsTheMeaningOfThePreviousReleasesName() {
+        assertThat(node.limits().settingsByName()).containsEntry("autoAnalyze", 1L);
+
+        register("off/autoAnalyze", "1");
+        assertThat(node.limits().settingsByName()).containsEntry("autoAnalyze", 0L);
+        node.close();
+        node = SqliteStateMachine.open(directory.resolve("db"), ClusterLimits.DEFAULT);
+        assertThat(node.limits().settingsByName()).containsEntry("autoAnalyze", 0L);
+
+        register("off/autoAnalyze", null);
+        assertThat(node.limits().settingsByName()).containsEntry("autoAnalyze", 1L);
+    }
+
+    @Test
+    void autoAnalyzeChangesInOneEntryWithOtherSettings() {
+        Command change = new Command.ChangeSettings(Map.of("autoAnalyze", 0L, "foreignKeys", 1L));
+
+        Log.apply(node, new Log(node.appliedIndex()).entry(change));
+
+        assertThat(node.limits().settingsByName())
+                .containsEntry("autoAnalyze", 0L)
+                .containsEntry("foreignKeys", 1L);
+        assertThat(node.registry()).containsKey("off/autoAnalyze");
     }
 
     private void register(String name, @Nullable String value) {
