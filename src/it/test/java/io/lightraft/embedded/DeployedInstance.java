@@ -2,21 +2,26 @@ package io.lightraft.embedded;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.lightraft.embedded.actuator.LightraftEndpoint;
 import io.lightraft.server.console.ClusterView;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
+import java.lang.reflect.Constructor;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * One instance of the application of {@link StarterDeploymentIT}. It runs with the previous release too, except for
@@ -33,7 +38,7 @@ final class DeployedInstance {
 
     private DeployedInstance() {}
 
-    /** Takes the list of nodes, its own index, and {@code upgrade-after}. */
+    /** Takes the list of nodes, its own index, {@code upgrade-after}, and optionally a folder for backups. */
     public static void main(String[] args) throws Exception {
         int index = Integer.parseInt(args[1]);
         LightraftProperties properties = new LightraftProperties(
@@ -48,27 +53,57 @@ final class DeployedInstance {
                 /* memory= */ null,
                 Duration.parse(args[2]),
                 Map.of("compatibility", "postgresql"),
-                /* backup= */ null,
+                args.length > 3 ? new LightraftProperties.Backup(args[3], 1, 30, null, null, null, false, false) : null,
                 /* limits= */ null);
         EmbeddedNode node = new EmbeddedNode(properties, failure -> System.exit(1));
         node.start();
         Map<String, DataSource> sources =
                 Map.of("postgresql", node.dataSource(), "sqlite", node.dataSource(Map.of("compatibility", "sqlite")));
+        List<Connection> held = new ArrayList<>();
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, UTF_8));
         for (String line = input.readLine(); line != null; line = input.readLine()) {
             String[] words = line.split(" ", 2);
             String answer = "";
             switch (words[0]) {
                 case "lead" -> node.lead(index, TIMEOUT);
+                case "hold" -> held.add(hold(node.dataSource()));
                 case "rules" ->
                     answer = node.part(ClusterView.class).state().rules().summary();
+                case "GET", "POST" -> answer = callEndpoint(node, line.split(" ", -1));
                 case "pay" -> new Thread(() -> pay(node.dataSource(), index)).start();
                 default -> answer = run(sources.get(words[0]), words[1]);
             }
             System.out.println(ANSWER + answer);
         }
+        for (Connection connection : held) {
+            connection.close();
+        }
         node.stop();
         System.exit(0);
+    }
+
+    /** Takes the method, the operation, and a node's or transaction's id if it needs one. Returns the status and the body. */
+    private static String callEndpoint(EmbeddedNode node, String[] words) throws Exception {
+        Constructor<LightraftEndpoint> constructor = LightraftEndpoint.class.getDeclaredConstructor(EmbeddedNode.class);
+        constructor.setAccessible(true);
+        LightraftEndpoint endpoint = constructor.newInstance(node);
+        String id = words.length > 2 ? words[2] : "";
+        Integer nodeId = id.length() == 1 ? Integer.valueOf(id) : null;
+        UUID transaction = id.length() > 1 ? UUID.fromString(id) : null;
+        WebEndpointResponse<?> reply = words[0].equals("GET")
+                ? (WebEndpointResponse<?>) endpoint.read(words[1])
+                : endpoint.run(words[1], nodeId, null, null, transaction, null, null, null, TIMEOUT);
+        return reply.getStatus() + " " + JsonMapper.shared().writeValueAsString(reply.getBody());
+    }
+
+    /** Leaves a transaction open that holds the write lock. */
+    private static Connection hold(DataSource source) throws SQLException {
+        Connection connection = source.getConnection();
+        connection.setAutoCommit(false);
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("CREATE TABLE held(a integer)");
+        }
+        return connection;
     }
 
     /** Runs several statements in a transaction, as Flyway does, or one in auto-commit mode. Returns a query's value. */

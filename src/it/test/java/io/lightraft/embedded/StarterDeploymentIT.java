@@ -20,12 +20,14 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Deploys this release over three instances of the previous one, which have the SQLite that Spring Boot gave them. Each
@@ -134,6 +136,39 @@ class StarterDeploymentIT {
         assertNothingLost();
     }
 
+    @Test
+    void adminCallsReachALeaderOfTheOtherRelease() throws Exception {
+        Path previous = Oracles.folder("previous-release", "target");
+        String oldRelease = classPath(previous, List.of(OtherSqlite.OF_SPRING_BOOT.jar()));
+        start(0, classPath(Path.of("target"), List.of()), WEEK, "backups");
+        start(1, oldRelease, WEEK, "backups");
+        start(2, oldRelease, WEEK, "backups");
+
+        assertAdminCallsAreForwarded(0, 1);
+        assertAdminCallsAreForwarded(1, 0);
+    }
+
+    private void assertAdminCallsAreForwarded(int follower, int leader) throws IOException {
+        await().atMost(TIMEOUT).until(() -> ask(leader, "POST leader " + leader).startsWith("200"));
+        await().atMost(TIMEOUT).until(() -> ask(follower, "GET transactions").contains("\"leaderId\":" + leader));
+
+        succeed(leader, "hold");
+        String report = ask(follower, "GET transactions").substring("200 ".length());
+        String id = JsonMapper.shared().readTree(report).at("/holder/id").asString();
+        assertThat(ask(follower, "POST rollback " + id)).startsWith("200").contains(id, "\"done\":\"rollback\"");
+        assertThat(ask(follower, "POST rollback " + UUID.randomUUID()))
+                .startsWith("404")
+                .contains("is not open");
+
+        await().atMost(TIMEOUT).until(() -> ask(follower, "GET backups").startsWith("200"));
+        assertThat(ask(follower, "POST backups")).startsWith("200").contains("\"savedBy\":", "\"done\":\"backups\"");
+
+        assertThat(ask(follower, "POST remove 7")).startsWith("409").contains("member");
+        assertThat(ask(follower, "POST remove 2")).startsWith("200").doesNotContain("{\"nodeId\":2,");
+        assertThat(ask(follower, "POST add 2")).startsWith("200").contains("{\"nodeId\":2,");
+        await().atMost(TIMEOUT).until(() -> ask(follower, "POST leader 2").startsWith("200 {\"leaderId\":2,"));
+    }
+
     private void migrate(int node) throws IOException {
         String number = Integer.toString(++migrations);
         succeed(node, "postgresql " + MIGRATION.replace("$N", number));
@@ -231,9 +266,10 @@ class StarterDeploymentIT {
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
-    private void start(int node, String classPath, Duration upgradeAfter) throws IOException {
+    private void start(int node, String classPath, Duration upgradeAfter, String... more) throws IOException {
         List<String> command = ChildJvm.java("-Xmx256m", "-cp", classPath, DeployedInstance.class.getName());
         command.addAll(List.of(nodes, Integer.toString(node), upgradeAfter.toString()));
+        command.addAll(List.of(more));
         instances[node] = new ProcessBuilder(command)
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
