@@ -32,6 +32,7 @@ class DocumentationTests {
     private static final Pattern CODE_NAME = Pattern.compile(
             "`(?:io\\.lightraft\\.)?((?:raft|common|node|sql|backup|load|server|app|cli|embedded|jdbc)(?:\\.[a-z0-9]+)*(?:\\.[A-Z]\\w+)?)[.`]");
     private static final Pattern BARE_CLASS_NAME = Pattern.compile("`([A-Z][a-z]\\w*)[.`]");
+    private static final Pattern MEMBER_NAME = Pattern.compile("[`.]([A-Z][a-z]\\w*)\\.(\\w+)`");
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)#:]+)(?:#[^)]*)?\\)");
     private static final Pattern SECTION_LINK = Pattern.compile("\\]\\(([^)#:]*)#([^)]+)\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
@@ -78,6 +79,20 @@ class DocumentationTests {
                 .extracting(name -> name.group(1))
                 .isNotEmpty()
                 .allMatch(testSources()::containsKey);
+    }
+
+    @Test
+    void everyMethodThatContributorsAreSentToExists() throws IOException {
+        Map<String, Path> sources = testSources();
+
+        assertThat(MEMBER_NAME
+                        .matcher(Files.readString(Path.of("docs/contributing.md")))
+                        .results())
+                .isNotEmpty()
+                .allSatisfy(name -> assertThat(sources.get(name.group(1)))
+                        .as(name.group())
+                        .content()
+                        .containsPattern("[\\w>] " + name.group(2) + "\\b"));
     }
 
     private static boolean isInMainSources(String name) {
