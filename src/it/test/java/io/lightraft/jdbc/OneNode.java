@@ -21,6 +21,8 @@ public final class OneNode implements AutoCloseable {
     private static final SharedNodes<OneNode> SHARED = new SharedNodes<>(OneNode::new);
 
     public final String url;
+    public final int ncPort;
+    public final int httpPort;
     private final Launcher launcher;
     private boolean shared;
 
@@ -63,7 +65,9 @@ public final class OneNode implements AutoCloseable {
         assertThat(launcher.start(new String[] {"--node.index=0", "--lightraft.config=" + toml}, name -> null))
                 .as("%s", errors)
                 .isTrue();
-        url = "jdbc:lightraft://127.0.0.1:" + ports.get(2) + "/";
+        ncPort = ports.get(0);
+        httpPort = ports.get(2);
+        url = "jdbc:lightraft://127.0.0.1:" + httpPort + "/";
     }
 
     /**

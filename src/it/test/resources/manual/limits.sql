@@ -1,0 +1,6 @@
+CREATE TABLE product(id INTEGER PRIMARY KEY, price NUMERIC(19, 2));
+INSERT INTO product VALUES(42, 1);
+CREATE TABLE shop(id INTEGER PRIMARY KEY, city TEXT);
+INSERT INTO shop VALUES(7, 'Linz');
+CREATE VIRTUAL TABLE shop_area USING rtree(id, min_x, max_x);
+INSERT INTO shop_area VALUES(7, 14.2, 14.3);
