@@ -2,10 +2,12 @@ package io.lightraft.jdbc;
 
 import io.lightraft.jdbc.hrana.Step;
 import io.lightraft.jdbc.hrana.Step.When;
+import io.lightraft.jdbc.keys.TableKeys;
 import io.lightraft.jdbc.text.LockingClause;
 import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.text.Pragmas;
 import io.lightraft.jdbc.text.SqlKind;
+import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,16 +16,18 @@ import org.jspecify.annotations.Nullable;
  * A statement with its parameter values.
  *
  * @param values a Long, Double, String, byte[] or null for each parameter
- * @param written what it was rewritten from, or null if it doesn't depend on the schema
+ * @param rewriting what has made it, or null if it doesn't depend on the schema
  */
 record BoundStatement(
         ParsedSql parsed,
         List<@Nullable Object> values,
-        @Nullable Written written,
+        @Nullable Rewriting rewriting,
         Attribution attribution) {
 
-    /** A statement as the program gave it. */
-    record Written(ParsedSql sql, List<Argument> arguments) {}
+    /** Makes the statement from the program's again, for the schema as it is known now. */
+    interface Rewriting {
+        BoundStatement repeat(TableKeys.Query query) throws SQLException;
+    }
 
     BoundStatement(ParsedSql parsed, List<@Nullable Object> values) {
         this(parsed, values, null, Attribution.of(parsed.text()));
@@ -57,15 +61,15 @@ record BoundStatement(
 
     /** Returns a statement with the same values, and a text that the driver may have rewritten. */
     BoundStatement withSql(String sql) {
-        return sql.equals(sql()) ? this : new BoundStatement(ParsedSql.of(sql), values, written, attribution);
+        return sql.equals(sql()) ? this : new BoundStatement(ParsedSql.of(sql), values, rewriting, attribution);
     }
 
-    BoundStatement rewrittenFrom(Written original) {
+    BoundStatement rewrittenBy(Rewriting original) {
         return new BoundStatement(parsed, values, original, attribution);
     }
 
     BoundStatement attributed(Attribution source) {
-        return new BoundStatement(parsed, values, written, source);
+        return new BoundStatement(parsed, values, rewriting, source);
     }
 
     BoundStatement withoutLock() {

@@ -1,6 +1,10 @@
 package io.lightraft.jdbc;
 
 import io.lightraft.jdbc.keys.TableKeys;
+import io.lightraft.jdbc.postgres.Compatibility;
+import io.lightraft.jdbc.postgres.Refusal;
+import io.lightraft.jdbc.syntax.Dialect;
+import io.lightraft.jdbc.text.AssumedSchema;
 import io.lightraft.jdbc.text.Comparisons.Kind;
 import io.lightraft.jdbc.text.ParameterKind;
 import io.lightraft.jdbc.text.ParsedSql;
@@ -15,6 +19,7 @@ import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -32,9 +37,12 @@ final class ColumnForms {
             implements TableKeys.Derivation<TypedSql> {
         @Override
         public TypedSql from(TableColumn.Catalog catalog) throws SQLException {
-            return mode == TypeMode.DECLARED
-                    ? TypedSql.declared(ParsedSql.of(sql), kinds, catalog, dateTimes)
-                    : TypedSql.asWritten(ParsedSql.of(sql), catalog);
+            if (mode != TypeMode.DECLARED) {
+                return TypedSql.asWritten(ParsedSql.of(sql), catalog);
+            }
+            AssumedSchema assumed = new AssumedSchema(catalog);
+            return TypedSql.declared(ParsedSql.of(sql), kinds, assumed, dateTimes)
+                    .assuming(assumed.comment());
         }
     }
 
@@ -46,11 +54,13 @@ final class ColumnForms {
     }
 
     final TypeMode mode;
+    private final Optional<Compatibility> compatibility;
     private final TableKeys tables;
     private final DateTimes dateTimes;
 
-    ColumnForms(TypeMode mode, TableKeys tables, DateTimes dateTimes) {
+    ColumnForms(TypeMode mode, Optional<Compatibility> compatibility, TableKeys tables, DateTimes dateTimes) {
         this.mode = mode;
+        this.compatibility = compatibility;
         this.tables = tables;
         this.dateTimes = dateTimes;
     }
@@ -66,25 +76,61 @@ final class ColumnForms {
 
     /** Returns a prepared statement as it is sent. One without parameters may be a script, and is left for later. */
     BoundStatement bind(ParsedSql sql, List<Argument> given, TableKeys.Query query) throws SQLException {
-        return needsColumns(sql, given)
-                ? rewrite(new BoundStatement.Written(sql, given), query)
-                : withComparisons(sql, given);
+        return !given.isEmpty() && compatibility.isPresent() && Compatibility.translates(sql)
+                ? rewrite(sql, Dialect.POSTGRESQL, given, query)
+                : bindForSqlite(sql, given, query);
     }
 
-    /** Converts the values of a statement for the schema as it is known now. */
-    BoundStatement rewrite(BoundStatement.Written written, TableKeys.Query query) throws SQLException {
+    private BoundStatement bindForSqlite(ParsedSql sql, List<Argument> given, TableKeys.Query query)
+            throws SQLException {
+        return needsColumns(sql, given) ? rewrite(sql, Dialect.SQLITE, given, query) : withComparisons(sql, given);
+    }
+
+    /** Converts a statement and its values for the schema as it is known now. */
+    BoundStatement rewrite(ParsedSql sql, Dialect dialect, List<Argument> given, TableKeys.Query query)
+            throws SQLException {
+        BoundStatement converted;
         try {
-            return convert(written, query);
-        } catch (SQLDataException e) {
+            converted = convert(sql, dialect, given, query);
+        } catch (SQLDataException | Refusal e) {
             // No node sees this statement, so none can say that the column has had another type for a while.
-            written.sql().tables().forEach(tables::forget);
-            return convert(written, query);
+            sql.tables().forEach(tables::forget);
+            converted = convert(sql, dialect, given, query);
         }
+        return converted.rewrittenBy(lookups -> rewrite(sql, dialect, given, lookups));
     }
 
-    private BoundStatement convert(BoundStatement.Written written, TableKeys.Query query) throws SQLException {
-        List<Argument> given = written.arguments();
-        TypedSql typed = tables.derive(new Typing(written.sql().text(), kinds(written), mode, dateTimes), query);
+    private BoundStatement convert(ParsedSql sql, Dialect dialect, List<Argument> given, TableKeys.Query query)
+            throws SQLException {
+        if (dialect == Dialect.SQLITE) {
+            Typing typing = new Typing(sql.text(), kinds(sql, dialect, given), mode, dateTimes);
+            return withValues(tables.derive(typing, query), given, query);
+        }
+        Compatibility.Translated translated = compatibility
+                .orElseThrow()
+                .rewrite(
+                        sql,
+                        number -> number > given.size()
+                                ? null
+                                : given.get(number - 1).given(),
+                        casts -> kinds(sql, dialect, replaced(given, casts)),
+                        query);
+        List<Argument> cast = replaced(given, translated.castValues());
+        return mode == TypeMode.DECLARED
+                ? withValues(translated.statement(), cast, query)
+                : bindForSqlite(translated.statement().sql(), cast, query);
+    }
+
+    /** @param values by the number of their parameter */
+    private List<Argument> replaced(List<Argument> given, Map<Integer, Object> values) throws SQLException {
+        List<Argument> all = values.isEmpty() ? given : new ArrayList<>(given);
+        for (Map.Entry<Integer, Object> value : values.entrySet()) {
+            all.set(value.getKey() - 1, Argument.of(value.getValue(), dateTimes, null));
+        }
+        return all;
+    }
+
+    private BoundStatement withValues(TypedSql typed, List<Argument> given, TableKeys.Query query) throws SQLException {
         TableColumn.Catalog catalog = tables.catalog(query);
         List<Argument> sent = mode == TypeMode.DECLARED ? new ArrayList<>() : new ArrayList<>(given);
         for (TypedSql.Parameter parameter : typed.parameters()) {
@@ -98,17 +144,17 @@ final class ColumnForms {
                 sent.add(converted);
             }
         }
-        return withComparisons(typed.sql(), sent).rewrittenFrom(written);
+        return withComparisons(typed.sql(), sent);
     }
 
     /** Leaves out the kinds that don't matter, or an INSERT would be rewritten for each combination of NULLs. */
-    private List<ParameterKind> kinds(BoundStatement.Written written) throws SQLException {
-        if (mode != TypeMode.DECLARED || written.arguments().isEmpty()) {
+    private List<ParameterKind> kinds(ParsedSql sql, Dialect dialect, List<Argument> arguments) throws SQLException {
+        if (mode != TypeMode.DECLARED || arguments.isEmpty()) {
             return List.of();
         }
-        Set<Integer> stored = written.sql().storedParameters();
-        List<ParameterKind> kinds = new ArrayList<>(written.arguments().size());
-        for (Argument argument : written.arguments()) {
+        Set<Integer> stored = sql.storedParameters(dialect);
+        List<ParameterKind> kinds = new ArrayList<>(arguments.size());
+        for (Argument argument : arguments) {
             kinds.add(stored.contains(kinds.size()) ? ParameterKind.TEXT : argument.parameterKind());
         }
         return kinds;

@@ -3,6 +3,7 @@ package io.lightraft.jdbc;
 import io.lightraft.jdbc.GeneratedKeys.Executed;
 import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.postgres.SqliteAlterTable;
+import io.lightraft.jdbc.syntax.Dialect;
 import io.lightraft.jdbc.text.IdentityColumns;
 import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.text.SqlKind;
@@ -46,7 +47,7 @@ final class Execution implements Runner {
     public Executed runOne(BoundStatement statement, int rows) throws SQLException {
         BoundStatement translated = translate(statement);
         Rewritten rewritten = withKeys(translated);
-        connection.sequences.lockFor(statement.sql(), session, call);
+        connection.sequences.lockFor(statement.attribution().written(), session, call);
         try {
             Outcome outcome = SqliteAlterTable.isAskedFor(translated.parsed())
                     ? alterTable(translated)
@@ -226,12 +227,12 @@ final class Execution implements Runner {
         return all;
     }
 
-    /** Converts the parameters again if the schema has changed since they were bound. */
+    /** Rewrites a statement again if the schema has changed since then. */
     private BoundStatement withCurrentValues(BoundStatement statement) throws SQLException {
-        BoundStatement.Written written = statement.written();
-        return refusals == 0 || written == null
+        BoundStatement.Rewriting rewriting = statement.rewriting();
+        return refusals == 0 || rewriting == null
                 ? statement
-                : connection.forms.rewrite(written, connection.queries(call)).attributed(statement.attribution());
+                : rewriting.repeat(connection.queries(call)).attributed(statement.attribution());
     }
 
     private BoundStatement translate(BoundStatement statement) throws SQLException {
@@ -241,10 +242,12 @@ final class Execution implements Runner {
     private BoundStatement translateText(BoundStatement statement) throws SQLException {
         connection.claimTables(statement.parsed());
         // A statement with parameters was rewritten when they were bound.
-        if (statement.values().isEmpty() && connection.forms.rewrites(statement.parsed())) {
+        if (statement.values().isEmpty()
+                && statement.rewriting() == null
+                && connection.forms.rewrites(statement.parsed())) {
             return connection
                     .forms
-                    .rewrite(new BoundStatement.Written(statement.parsed(), List.of()), connection.queries(call))
+                    .rewrite(statement.parsed(), Dialect.SQLITE, List.of(), connection.queries(call))
                     .attributed(statement.attribution());
         }
         boolean creates = statement.parsed().firstWord().equals("CREATE");

@@ -75,15 +75,16 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
                 session, table -> keyOf(table, session.call(0)), this::resultTypes, url.compatibility());
         this.dateTimes = new DateTimes(url.zone(), url.writesMillis());
         TypeMode types = url.get(Property.TYPES).equals("declared") ? TypeMode.DECLARED : TypeMode.SQLITE;
-        this.forms = new ColumnForms(types, session.tableKeys, dateTimes);
         this.compatibility = url.isPostgresql()
                 ? Optional.of(new Compatibility(
                         url.compatibility(),
+                        types,
                         session.tableKeys,
                         dateTimes,
                         url.isOn(Property.CASE_SENSITIVE_LIKE),
                         new SessionVariables(url.zone(), url.isOn(Property.FOREIGN_KEYS), session.transaction::number)))
                 : Optional.empty();
+        this.forms = new ColumnForms(types, compatibility, session.tableKeys, dateTimes);
     }
 
     static LightraftConnection open(ConnectionUrl url) throws SQLException {
@@ -134,21 +135,6 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     /** Parses a program's text. */
     ParsedSql parse(String sql) {
         return compatibility.isPresent() ? ParsedSql.of(sql) : ParsedSql.ofProgram(sql);
-    }
-
-    /** Returns a program's statement in SQLite's SQL. */
-    Compatibility.Translated inSqlite(ParsedSql sql, List<Argument> arguments, TableKeys.Query query)
-            throws SQLException {
-        return compatibility.isPresent()
-                ? compatibility
-                        .get()
-                        .rewrite(
-                                sql,
-                                number -> number > arguments.size()
-                                        ? null
-                                        : arguments.get(number - 1).given(),
-                                query)
-                : new Compatibility.Translated(sql);
     }
 
     /** Runs the driver's own queries as part of a call. */

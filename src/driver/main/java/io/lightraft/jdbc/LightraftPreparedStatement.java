@@ -4,7 +4,6 @@ import io.lightraft.jdbc.base.Unsupported;
 import io.lightraft.jdbc.hrana.Column;
 import io.lightraft.jdbc.metadata.ColumnsMetaData;
 import io.lightraft.jdbc.metadata.ParametersMetaData;
-import io.lightraft.jdbc.postgres.Compatibility.Translated;
 import io.lightraft.jdbc.postgres.Untranslated;
 import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.value.DecimalScales;
@@ -80,13 +79,7 @@ final class LightraftPreparedStatement extends LightraftStatement implements Pre
             }
             given.add(argument);
         }
-        // Without parameters it may be a script, whose statements are rewritten when they run.
-        Translated translated =
-                given.isEmpty() ? new Translated(sql) : connection.inSqlite(sql, given, this::querySchema);
-        for (Map.Entry<Integer, Object> cast : translated.castValues().entrySet()) {
-            given.set(cast.getKey() - 1, Argument.of(cast.getValue(), connection.dateTimes(), null));
-        }
-        return connection.forms.bind(translated.sql(), given, this::querySchema).attributed(attribution);
+        return connection.forms.bind(sql, given, this::querySchema).attributed(attribution);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.hrana.Deadline;
 import io.lightraft.jdbc.postgres.Compatibility;
 import io.lightraft.jdbc.postgres.SessionVariables;
+import io.lightraft.jdbc.syntax.Dialect;
 import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.text.SqlKind;
 import java.sql.BatchUpdateException;
@@ -88,11 +89,11 @@ final class PostgresExecution implements Runner {
 
     /** A statement with parameters was rewritten when they were bound. */
     private BoundStatement rewritten(BoundStatement statement) throws SQLException {
-        return statement.values().isEmpty()
-                ? statement.withSql(compatibility
-                        .rewrite(statement.parsed(), number -> null, steps)
-                        .sql()
-                        .text())
+        return statement.values().isEmpty() && Compatibility.translates(statement.parsed())
+                ? connection
+                        .forms
+                        .rewrite(statement.parsed(), Dialect.POSTGRESQL, List.of(), steps)
+                        .attributed(statement.attribution())
                 : statement;
     }
 
@@ -156,12 +157,15 @@ final class PostgresExecution implements Runner {
 
     private Executed drawAndSend(BoundStatement statement) throws SQLException {
         List<Executed> executed = new ArrayList<>();
-        AllOrNothing.run(session, call, () -> {
-            String sql = compatibility.drawValues(statement.parsed(), statement.values(), steps);
-            executed.add(sqlite.runOne(
-                    new BoundStatement(sql, statement.values()).attributed(statement.attribution()), Rows.ALL));
-        });
+        AllOrNothing.run(session, call, () -> executed.add(sqlite.runOne(drawn(statement), Rows.ALL)));
         return executed.get(0);
+    }
+
+    private BoundStatement drawn(BoundStatement statement) throws SQLException {
+        BoundStatement drawn =
+                statement.withSql(compatibility.drawValues(statement.parsed(), statement.values(), steps));
+        BoundStatement.Rewriting rewriting = statement.rewriting();
+        return rewriting == null ? drawn : drawn.rewrittenBy(query -> drawn(rewriting.repeat(query)));
     }
 
     private Executed interpret(BoundStatement statement) throws SQLException {

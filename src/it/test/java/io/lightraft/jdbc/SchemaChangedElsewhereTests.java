@@ -91,6 +91,20 @@ class SchemaChangedElsewhereTests extends StatementFixture {
         }
     }
 
+    @Test
+    void postgresSqlIsTranslatedForTheNewColumn() throws Exception {
+        connect("&compatibility=postgresql-15", /* autoCommit= */ true);
+        statement.execute("CREATE SEQUENCE s");
+        for (String sql : List.of("SELECT v::text FROM t", "SELECT v::text FROM t WHERE id = ?")) {
+            changeType("INTEGER", "BOOLEAN");
+
+            assertThat(sql.contains("?") ? run(sql, 1) : query(sql)).as(sql).isEqualTo("false");
+        }
+        changeType("INTEGER", "BOOLEAN");
+
+        assertThat(query("SELECT nextval('s') || (SELECT v::text FROM t)")).endsWith("false");
+    }
+
     @ParameterizedTest
     @MethodSource("connections")
     void aSearchIsRewrittenForTheNewColumn(String properties, boolean autoCommit) throws Exception {

@@ -3,12 +3,16 @@ package io.lightraft.jdbc.postgres;
 import io.lightraft.jdbc.keys.TableKeys;
 import io.lightraft.jdbc.syntax.Dialect;
 import io.lightraft.jdbc.syntax.SyntaxTree;
+import io.lightraft.jdbc.text.AssumedSchema;
 import io.lightraft.jdbc.text.Insert;
+import io.lightraft.jdbc.text.ParameterKind;
 import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.text.TableColumn;
+import io.lightraft.jdbc.text.TypedSql;
 import io.lightraft.jdbc.value.CompatibilityMode;
 import io.lightraft.jdbc.value.DateTimes;
 import io.lightraft.jdbc.value.DeclaredType;
+import io.lightraft.jdbc.value.TypeMode;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -65,34 +69,55 @@ public final class Compatibility {
      *
      * @param castValues what is sent in the place of the program's values, by the parameter's number
      */
-    public record Translated(ParsedSql sql, Map<Integer, Object> castValues) {
-        public Translated(ParsedSql sql) {
-            this(sql, Map.of());
-        }
+    public record Translated(TypedSql statement, Map<Integer, Object> castValues) {}
+
+    /** Tells the kinds of a statement's values, when some have been replaced by their {@link Translated#castValues}. */
+    public interface Kinds {
+        List<ParameterKind> with(Map<Integer, Object> castValues) throws SQLException;
     }
 
-    /** See the fields of {@link DataStatement}. */
+    /**
+     * See the fields of {@link DataStatement}.
+     *
+     * @param assumed the {@link AssumedSchema#comment}
+     * @param sent the statement with that comment
+     */
     private record Rewritten(
-            ParsedSql sql,
+            TypedSql statement,
+            String assumed,
+            TypedSql sent,
             Set<Integer> typedParameters,
             Set<Integer> jsonParameters,
             Map<Integer, DataType> castParameters) {}
 
     /** What a {@link Rewritten} depends on, besides the schema. */
     private record Rewriting(String sql, DataStatement.Settings settings) implements TableKeys.Derivation<Rewritten> {
-
         @Override
-        public Rewritten from(TableColumn.Catalog catalog) throws SQLException {
+        public Rewritten from(TableColumn.Catalog tables) throws SQLException {
             try {
+                AssumedSchema catalog = new AssumedSchema(tables);
                 ParsedSql written = ParsedSql.of(Setval.selfContained(sql));
                 Optional<Binding> binding = Binding.of(written, catalog, settings.parameterTypes());
                 if (binding.isEmpty()) {
                     Expressions.refuseIfOnlySqliteReads(sql, written.tree(Dialect.SQLITE));
-                    return new Rewritten(ParsedSql.of(sql), Set.of(), Set.of(), Map.of());
+                    TypedSql unchanged = TypedSql.unchanged(ParsedSql.of(sql));
+                    return new Rewritten(unchanged, "", unchanged, Set.of(), Set.of(), Map.of());
                 }
                 DataStatement statement = new DataStatement(binding.get(), settings);
+                ParsedSql translated = ParsedSql.of(statement.rewrite());
+                AssumedSchema forForms = new AssumedSchema(catalog);
+                boolean givesForms = settings.types() == TypeMode.DECLARED;
+                TypedSql typed = givesForms
+                        ? TypedSql.declared(translated, settings.parameterKinds(), forForms, settings.dateTimes())
+                        : TypedSql.unchanged(translated);
+                // A lookup by a number is the same in any schema, and should cost a node nothing.
+                boolean assumes = givesForms
+                        && (!forForms.isEmpty() || !typed.sql().text().equals(sql));
+                String assumed = assumes ? catalog.comment() : "";
                 return new Rewritten(
-                        ParsedSql.of(statement.rewrite()),
+                        typed,
+                        assumed,
+                        typed.assuming(assumed),
                         Set.copyOf(statement.typedParameters),
                         Set.copyOf(statement.jsonParameters),
                         Map.copyOf(statement.castParameters));
@@ -103,6 +128,7 @@ public final class Compatibility {
     }
 
     private final CompatibilityMode mode;
+    private final TypeMode types;
     private final TableKeys cache;
     private final DateTimes dateTimes;
     private final boolean likeRespectsCase;
@@ -112,21 +138,26 @@ public final class Compatibility {
 
     public Compatibility(
             CompatibilityMode mode,
+            TypeMode types,
             TableKeys cache,
             DateTimes dateTimes,
             boolean likeRespectsCase,
             SessionVariables variables) {
         this.variables = variables;
         this.mode = mode;
+        this.types = types;
         this.cache = cache;
         this.dateTimes = dateTimes;
         this.likeRespectsCase = likeRespectsCase;
     }
 
-    private Rewriting rewriting(String sql, Map<Integer, DataType> parameterTypes) {
+    private Rewriting rewriting(
+            String sql, TypeMode forms, Map<Integer, DataType> parameterTypes, List<ParameterKind> kinds) {
         ZoneOffset offset = dateTimes.zone().getRules().getOffset(Instant.now());
         return new Rewriting(
-                sql, new DataStatement.Settings(mode, dateTimes, offset, likeRespectsCase, parameterTypes));
+                sql,
+                new DataStatement.Settings(
+                        mode, forms, dateTimes, offset, likeRespectsCase, Map.copyOf(parameterTypes), kinds));
     }
 
     /** Whether a statement may need more than {@link #rewrite}. Unlike {@link #handling}, this doesn't parse it. */
@@ -159,29 +190,27 @@ public final class Compatibility {
                         .isPresent();
     }
 
+    /** Whether {@link #rewrite} takes a statement: it is a query or a change of rows, or copies a query to a TEMP table. */
+    public static boolean translates(ParsedSql sql) throws SQLException {
+        return sql.isDataStatement() || TemporaryCopy.of(sql).isPresent();
+    }
+
     /**
-     * Returns a statement in SQLite's SQL. One that needs more than that stays as it is.
+     * Returns a statement in SQLite's SQL.
      *
      * @param values gives the program's value for the number of a parameter
      */
-    public Translated rewrite(ParsedSql sql, IntFunction<@Nullable Object> values, TableKeys.Query query)
+    public Translated rewrite(ParsedSql sql, IntFunction<@Nullable Object> values, Kinds kinds, TableKeys.Query query)
             throws SQLException {
-        TemporaryCopy copy = TemporaryCopy.of(sql).orElse(null);
-        if (copy != null) {
-            Translated rows = rewrite(ParsedSql.of(copy.query()), values, query);
-            return new Translated(ParsedSql.of(copy.head() + rows.sql.text()), rows.castValues);
-        } else if (!sql.isDataStatement()) {
-            return new Translated(sql);
-        }
-        Catalogs catalogs = Catalogs.readBy(sql, variables.searchPath()).orElse(null);
-        if (catalogs != null) {
-            Translated rows = rewrite(ParsedSql.of(catalogs.query()), values, query);
-            return new Translated(ParsedSql.of(catalogs.around(rows.sql.text(), query)), rows.castValues);
-        }
+        Optional<TemporaryCopy> copy = TemporaryCopy.of(sql);
+        ParsedSql data = copy.map(TemporaryCopy::query).map(ParsedSql::of).orElse(sql);
+        Optional<Catalogs> catalogs = Catalogs.readBy(data, variables.searchPath());
+        String rows = catalogs.map(Catalogs::query).orElse(data.text());
+        List<ParameterKind> givenKinds = kinds.with(Map.of());
         Map<Integer, DataType> parameterTypes = new HashMap<>();
         Rewritten usual;
         try {
-            usual = cache.derive(rewriting(sql.text(), Map.of()), query);
+            usual = cache.derive(rewriting(rows, types, Map.of(), givenKinds), query);
         } catch (Refusal refusal) { // it may lack only the type of a parameter
             for (int number = 1; number <= sql.parameterCount(); number++) {
                 int given = number;
@@ -190,7 +219,7 @@ public final class Compatibility {
             if (parameterTypes.isEmpty()) {
                 throw refusal;
             }
-            usual = cache.derive(rewriting(sql.text(), Map.copyOf(parameterTypes)), query);
+            usual = cache.derive(rewriting(rows, types, parameterTypes, givenKinds), query);
         }
         for (int number : usual.typedParameters) {
             DataType.ofValue(values.apply(number)).ifPresent(type -> parameterTypes.put(number, type));
@@ -213,9 +242,16 @@ public final class Compatibility {
                         .ifPresent(value -> castValues.put(cast.getKey(), value));
             }
         }
-        return new Translated(
-                parameterTypes.isEmpty() ? usual.sql : cache.derive(rewriting(sql.text(), parameterTypes), query).sql,
-                castValues);
+        Rewritten rewritten = parameterTypes.isEmpty() && castValues.isEmpty()
+                ? usual
+                : cache.derive(rewriting(rows, types, parameterTypes, kinds.with(castValues)), query);
+        if (copy.isEmpty() && catalogs.isEmpty()) {
+            return new Translated(rewritten.sent, castValues);
+        }
+        String translated = rewritten.statement.sql().text();
+        String whole = copy.map(TemporaryCopy::head).orElse("")
+                + (catalogs.isPresent() ? catalogs.get().around(translated, query) : translated);
+        return new Translated(rewritten.statement.withText(whole).assuming(rewritten.assumed), castValues);
     }
 
     /** Runs the calls of sequences in a statement that has been rewritten, and puts their results in their places. */
@@ -275,9 +311,10 @@ public final class Compatibility {
                 if (callsSequences(ParsedSql.of(query))) {
                     throw new Refusal(query, "A view or CREATE TABLE … AS can't use a sequence. Use INSERT.");
                 }
-                return rewriting(query, Map.of())
+                return rewriting(query, TypeMode.SQLITE, Map.of(), List.of())
                         .from(cache.catalog(session))
-                        .sql
+                        .statement
+                        .sql()
                         .text();
             }
 

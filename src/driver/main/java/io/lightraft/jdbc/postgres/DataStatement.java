@@ -26,11 +26,13 @@ import io.lightraft.jdbc.syntax.Syntax.Update;
 import io.lightraft.jdbc.syntax.SyntaxTree;
 import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.text.IndexedExpressions;
+import io.lightraft.jdbc.text.ParameterKind;
 import io.lightraft.jdbc.text.QueryColumns;
 import io.lightraft.jdbc.text.TableColumn;
 import io.lightraft.jdbc.text.Writes;
 import io.lightraft.jdbc.value.CompatibilityMode;
 import io.lightraft.jdbc.value.DateTimes;
+import io.lightraft.jdbc.value.TypeMode;
 import java.sql.SQLException;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -52,10 +54,12 @@ final class DataStatement implements Expressions.Context {
      */
     record Settings(
             CompatibilityMode mode,
+            TypeMode types,
             DateTimes dateTimes,
             ZoneOffset offset,
             boolean likeRespectsCase,
-            Map<Integer, DataType> parameterTypes) {}
+            Map<Integer, DataType> parameterTypes,
+            List<ParameterKind> parameterKinds) {}
 
     private final Binding binding;
     private final SyntaxTree tree;

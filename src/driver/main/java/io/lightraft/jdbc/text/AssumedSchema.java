@@ -1,6 +1,5 @@
 package io.lightraft.jdbc.text;
 
-import io.lightraft.jdbc.syntax.SqlScanner;
 import io.lightraft.jdbc.value.UuidForm;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -15,12 +14,12 @@ import java.util.zip.CRC32;
  * Remembers the tables that the rewriting of a statement has looked up, and names them in a comment, each with a
  * checksum of its definition. A node refuses the statement if one differs; see docs/driver-protocol.md.
  */
-final class AssumedSchema implements TableColumn.Catalog {
+public final class AssumedSchema implements TableColumn.Catalog {
 
     private final TableColumn.Catalog catalog;
     private final Set<String> tables = new TreeSet<>();
 
-    AssumedSchema(TableColumn.Catalog catalog) {
+    public AssumedSchema(TableColumn.Catalog catalog) {
         this.catalog = catalog;
     }
 
@@ -47,18 +46,25 @@ final class AssumedSchema implements TableColumn.Catalog {
         return catalog.uuidForm(column);
     }
 
-    /** Puts the comment behind the first word, where it stays when a node trims or splits the text. */
-    String noteIn(String sql) throws SQLException {
-        StringJoiner comment = new StringJoiner(" ", " /*schema ", " */").setEmptyValue("");
+    @Override
+    public String defaultOf(TableColumn column) throws SQLException {
+        return catalog.defaultOf(column);
+    }
+
+    public boolean isEmpty() {
+        return tables.isEmpty();
+    }
+
+    /** Returns the comment, or "" if it would name no table. */
+    public String comment() throws SQLException {
+        StringJoiner comment = new StringJoiner(" ", "/*schema ", " */").setEmptyValue("");
         for (String table : tables) {
             List<String> definitions = catalog.definitions(table);
             if (!definitions.isEmpty()) { // otherwise it is temporary, SQLite's own, or an error
                 comment.add(URLEncoder.encode(table, StandardCharsets.UTF_8) + "=" + checksum(definitions));
             }
         }
-        SqlScanner scanner = new SqlScanner(sql);
-        scanner.next();
-        return sql.substring(0, scanner.end()) + comment + sql.substring(scanner.end());
+        return comment.toString();
     }
 
     /** Leaves out the indexes. They change while one is built, and open transactions must still be replayed then. */

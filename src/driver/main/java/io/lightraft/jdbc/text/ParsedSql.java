@@ -55,7 +55,7 @@ public final class ParsedSql {
     private volatile @Nullable Boolean readsCatalogs;
     private volatile @Nullable InsertOrNot insert;
     private volatile @Nullable Set<String> tables;
-    private volatile @Nullable Set<Integer> storedParameters;
+    private final Map<Dialect, Set<Integer>> storedParameters = new ConcurrentHashMap<>();
 
     /** The references are weak: a tree is many times as large as its text, and only its translation needs it. */
     private final Map<Dialect, WeakReference<Optional<SyntaxTree>>> trees = new ConcurrentHashMap<>();
@@ -191,12 +191,12 @@ public final class ParsedSql {
     }
 
     /** The parameters, counted from 0, that are only stored as they are. Their kinds don't matter to the text. */
-    public Set<Integer> storedParameters() throws SQLException {
-        Set<Integer> known = storedParameters;
+    public Set<Integer> storedParameters(Dialect dialect) throws SQLException {
+        Set<Integer> known = storedParameters.get(dialect);
         if (known == null) {
-            Optional<SyntaxTree> tree = kind.isRead() ? Optional.empty() : tree(Dialect.SQLITE);
+            Optional<SyntaxTree> tree = kind.isRead() ? Optional.empty() : tree(dialect);
             known = tree.isPresent() ? Writes.storedParameters(tree.get()) : Set.of();
-            storedParameters = known;
+            storedParameters.put(dialect, known);
         }
         return known;
     }

@@ -35,6 +35,25 @@ public record TypedSql(ParsedSql sql, List<Parameter> parameters) {
      */
     public record Parameter(int given, int sent, ValueTarget target) {}
 
+    /** Returns a statement that is sent as it is, with the values that the program has given. */
+    public static TypedSql unchanged(ParsedSql sql) {
+        return new TypedSql(
+                sql,
+                IntStream.range(0, sql.parameterCount())
+                        .mapToObj(index -> new Parameter(index, index, ValueTarget.NONE))
+                        .toList());
+    }
+
+    /** Returns it with another text around the same parameters. */
+    public TypedSql withText(String text) {
+        return new TypedSql(ParsedSql.of(text), parameters);
+    }
+
+    /** Returns it with an {@link AssumedSchema#comment}. */
+    public TypedSql assuming(String comment) {
+        return comment.isEmpty() ? this : withText(sql.withComment(comment));
+    }
+
     /** Finds the first column of each parameter, and leaves the text as it is. */
     public static TypedSql asWritten(ParsedSql sql, TableColumn.Catalog catalog) throws SQLException {
         Optional<SyntaxTree> tree = sql.tree(Dialect.SQLITE);
@@ -107,20 +126,15 @@ public record TypedSql(ParsedSql sql, List<Parameter> parameters) {
     }
 
     /**
-     * Gives what is stored the form of its column, and makes comparisons independent of spellings. The text says which
-     * definitions it relies on, so that a node can refuse it if they have changed. What doesn't parse stays as it is.
+     * Gives what is stored the form of its column, and makes comparisons independent of spellings. What doesn't parse
+     * stays as it is.
      */
     public static TypedSql declared(
-            ParsedSql sql, List<ParameterKind> kinds, TableColumn.Catalog tables, DateTimes dateTimes)
+            ParsedSql sql, List<ParameterKind> kinds, TableColumn.Catalog catalog, DateTimes dateTimes)
             throws SQLException {
-        AssumedSchema catalog = new AssumedSchema(tables);
         SyntaxTree tree = parseWithoutCasts(sql, catalog).orElse(null);
         if (tree == null) {
-            return new TypedSql(
-                    sql,
-                    IntStream.range(0, sql.parameterCount())
-                            .mapToObj(index -> new Parameter(index, index, ValueTarget.NONE))
-                            .toList());
+            return unchanged(sql);
         }
         Writes writes = new Writes(tree.root(), catalog);
         ValueSources sources = new ValueSources(tree, catalog, kinds);
@@ -149,8 +163,7 @@ public record TypedSql(ParsedSql sql, List<Parameter> parameters) {
             compared.convertAlternatives(nodes);
         }
         stored.convertResults();
-        TypedSql typed = constants.statement(edits.apply());
-        return new TypedSql(ParsedSql.of(catalog.noteIn(typed.sql.text())), typed.parameters);
+        return constants.statement(edits.apply());
     }
 
     /** SQLite stores 5.00 as the integer 5, so {@code price / 2} would give 2. A literal such as 2.0 prevents that. */
