@@ -55,11 +55,14 @@ final class Clauses {
     /** Respells a node. Call it for each, from the inside out. */
     void respell(Syntax node) throws SQLException {
         QueryColumns.fixRandomValues(node, out);
+        if (node instanceof Select select) {
+            labelColumns(select);
+        }
+        QueryColumns.keepLabels(node, tree, out);
         if (node instanceof Select select && select.items().isEmpty()) { // as in EXISTS (SELECT FROM t)
             Span rest = select.from().orElseThrow().span().through(select.span());
             out.replace(select, "SELECT NULL FROM " + out.sql(rest));
         } else if (node instanceof Select select) {
-            labelColumns(select);
             groupAllRows(select);
         } else if (node instanceof Query query) {
             groupArms(query);
@@ -91,7 +94,7 @@ final class Clauses {
         labels.forEach(label -> counts.merge(label, 1, Integer::sum));
         for (int i = 0; i < labels.size(); i++) {
             if (!labels.get(i).isEmpty() && counts.getOrDefault(labels.get(i), 0) == 1) {
-                out.wrap(select.items().get(i), "", " AS " + SqlNames.quote(labels.get(i)));
+                out.label(select.items().get(i), SqlNames.quote(labels.get(i)));
             }
         }
     }

@@ -246,8 +246,8 @@ final class DataStatement implements Expressions.Context {
 
     private void widen(Item date) throws SQLException {
         out.replace(date.value(), casts.convert(expressions.value(date.value()), DataType.TIMESTAMP));
-        if (date.alias().isEmpty() && date.value() instanceof Expression.Reference column) {
-            out.wrap(date, "", " AS " + tree.source(column.name().span()));
+        if (date.value() instanceof Expression.Reference column) {
+            out.label(date, tree.source(column.name().span()));
         }
     }
 

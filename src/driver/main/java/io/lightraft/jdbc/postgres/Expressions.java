@@ -490,7 +490,7 @@ final class Expressions {
                 makeExact(item.value());
                 if (item.alias().isEmpty() && Clauses.label(item).isEmpty()) {
                     String name = Names.label(item.value());
-                    out.wrap(item, "", " AS " + quote(name.isEmpty() ? tree.source(item) : name));
+                    out.label(item, quote(name.isEmpty() ? tree.source(item) : name));
                 }
             }
         }

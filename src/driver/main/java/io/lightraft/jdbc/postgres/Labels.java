@@ -63,7 +63,7 @@ final class Labels {
                         .resolve(column)
                         .filter(found -> !found.name().equals(label))
                         .isPresent()) {
-                    out.wrap(item, "", " AS " + SqlNames.quote(label));
+                    out.label(item, SqlNames.quote(label));
                 }
             }
         }

@@ -5,7 +5,9 @@ import io.lightraft.jdbc.syntax.Expression.Parameter;
 import io.lightraft.jdbc.syntax.Expression.Reference;
 import io.lightraft.jdbc.syntax.Expression.Subquery;
 import io.lightraft.jdbc.syntax.Fragment.Traits;
+import io.lightraft.jdbc.syntax.Syntax.Item;
 import java.sql.SQLException;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -40,6 +42,7 @@ public final class Rewriter {
     private final Names names;
     private final NavigableMap<Integer, Replacement> replacements = new TreeMap<>();
     private final IdentityHashMap<Syntax, Traits> traits = new IdentityHashMap<>();
+    private final Set<Span> labeled = new HashSet<>();
     private long copiedChars;
     private boolean isChanged;
 
@@ -115,6 +118,13 @@ public final class Rewriter {
 
     public void wrap(Syntax node, String before, String after) throws SQLException {
         replace(node, before + sql(node) + after);
+    }
+
+    /** Gives a result column an alias, unless it has one. */
+    public void label(Item item, String alias) throws SQLException {
+        if (item.alias().isEmpty() && labeled.add(item.span())) {
+            wrap(item, "", " AS " + alias);
+        }
     }
 
     public void convert(Expression value, Conversion conversion) throws SQLException {

@@ -5,10 +5,7 @@ import io.lightraft.jdbc.syntax.Expression;
 import io.lightraft.jdbc.syntax.Names;
 import io.lightraft.jdbc.syntax.Rewriter;
 import io.lightraft.jdbc.syntax.Syntax;
-import io.lightraft.jdbc.syntax.Syntax.Create;
-import io.lightraft.jdbc.syntax.Syntax.Item;
 import io.lightraft.jdbc.syntax.Syntax.Query;
-import io.lightraft.jdbc.syntax.Syntax.Select;
 import io.lightraft.jdbc.syntax.SyntaxTree;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -52,14 +49,10 @@ final class Edits {
         add(query, () -> QueryColumns.convert(query, columns, out));
     }
 
-    /** Returns the changed text. SQLite labels a computed column with its text, so each that changes gets an alias. */
+    /** Returns the changed text. */
     String apply() throws SQLException {
-        Syntax root = tree.root();
-        boolean hasResult = root instanceof Query || root instanceof Create;
         for (Syntax node : tree.nodes()) {
-            if (node instanceof Select ? hasResult : node == root && !hasResult) { // the second has RETURNING
-                keepLabels(node);
-            }
+            QueryColumns.keepLabels(node, tree, out);
             for (Edit edit : edits.getOrDefault(node, List.of())) {
                 edit.apply();
             }
@@ -68,15 +61,5 @@ final class Edits {
             }
         }
         return out.sql();
-    }
-
-    private void keepLabels(Syntax rows) throws SQLException {
-        for (Syntax child : rows.children()) {
-            if (child instanceof Item item
-                    && item.alias().isEmpty()
-                    && !out.sql(item).equals(tree.source(item))) {
-                out.wrap(item, "", " AS " + SqlNames.quote(tree.source(item)));
-            }
-        }
     }
 }

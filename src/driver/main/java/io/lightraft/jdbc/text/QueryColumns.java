@@ -1,6 +1,10 @@
 package io.lightraft.jdbc.text;
 
 import io.lightraft.jdbc.syntax.Conversion;
+import io.lightraft.jdbc.syntax.Expression;
+import io.lightraft.jdbc.syntax.Expression.Cast;
+import io.lightraft.jdbc.syntax.Expression.Reference;
+import io.lightraft.jdbc.syntax.Expression.Star;
 import io.lightraft.jdbc.syntax.Expression.Subquery;
 import io.lightraft.jdbc.syntax.Fragment;
 import io.lightraft.jdbc.syntax.Rewriter;
@@ -10,7 +14,9 @@ import io.lightraft.jdbc.syntax.Syntax.Derived;
 import io.lightraft.jdbc.syntax.Syntax.Item;
 import io.lightraft.jdbc.syntax.Syntax.NamedQuery;
 import io.lightraft.jdbc.syntax.Syntax.Query;
+import io.lightraft.jdbc.syntax.Syntax.Select;
 import io.lightraft.jdbc.syntax.Syntax.Values;
+import io.lightraft.jdbc.syntax.SyntaxTree;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +40,30 @@ public final class QueryColumns {
         } else if (query != null && query.limit().size() == 1) {
             out.wrap(query.limit().get(0), "", " OFFSET 0");
         }
+    }
+
+    /**
+     * SQLite labels a computed column with its text, so each that has been rewritten gets the program's text as its alias.
+     * Call it for each node, when those within it have their SQL.
+     */
+    public static void keepLabels(Syntax node, SyntaxTree tree, Rewriter out) throws SQLException {
+        Syntax root = tree.root();
+        boolean hasResult = root instanceof Query || root instanceof Create;
+        boolean givesRows = hasResult ? node instanceof Select : node.span().equals(root.span()); // by RETURNING
+        for (Syntax child : givesRows ? node.children() : List.<Syntax>of()) {
+            if (child instanceof Item item
+                    && isComputed(item.value())
+                    && !out.sql(item).equals(tree.source(item))) {
+                out.label(item, SqlNames.quote(tree.source(item)));
+            }
+        }
+    }
+
+    /** A cast that changes nothing leaves the name of its column. */
+    private static boolean isComputed(Expression value) {
+        return value.bare() instanceof Cast cast
+                ? isComputed(cast.value())
+                : !(value.bare() instanceof Reference || value instanceof Star);
     }
 
     static Optional<Query> namedQuery(Syntax node) {
