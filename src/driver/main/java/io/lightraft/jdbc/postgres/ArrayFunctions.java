@@ -7,10 +7,17 @@ import io.lightraft.jdbc.syntax.Expression.Call;
 import io.lightraft.jdbc.syntax.Expression.Cast;
 import io.lightraft.jdbc.syntax.Expression.Subquery;
 import io.lightraft.jdbc.syntax.Rewriter;
+import io.lightraft.jdbc.syntax.Span;
+import io.lightraft.jdbc.syntax.Syntax;
+import io.lightraft.jdbc.text.Comparison;
+import io.lightraft.jdbc.text.Comparison.Form;
 import io.lightraft.jdbc.text.SqlNames;
 import java.sql.SQLException;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,17 +30,15 @@ final class ArrayFunctions {
     private final Expressions expressions;
     private final Rewriter out;
 
-    /** The SQL of the items of each {@code ARRAY[…]}. */
-    private final IdentityHashMap<Expression, String> items = new IdentityHashMap<>();
+    /** The searches, as the comparisons with IN that they become. */
+    private final IdentityHashMap<Syntax, Comparison> searches = new IdentityHashMap<>();
+
+    /** Each {@code ARRAY[…]} that is searched, and a cast around it. Its items become the list of IN. */
+    private final Set<Span> searchedLists = new HashSet<>();
 
     ArrayFunctions(Expressions expressions) {
         this.expressions = expressions;
         out = expressions.out;
-    }
-
-    void construct(Invocation call) throws SQLException {
-        items.put(call.node(), call.list());
-        call.replace("json_array(" + call.list() + ")");
     }
 
     /** PostgreSQL gives NULL for no rows. */
@@ -49,27 +54,67 @@ final class ArrayFunctions {
                 && (comparison.operator() + set.function()).matches("=ANY|<>ALL");
     }
 
-    /** Writes it with IN, which uses an index. */
-    void search(Binary comparison) throws SQLException {
-        Expression left = comparison.left();
-        Expression array = ((Call) comparison.right()).arguments().get(0);
-        String listed =
-                items.get(array.bare() instanceof Cast cast ? cast.value().bare() : array.bare());
-        String set;
-        if (listed != null) {
-            set = "(" + listed + ")";
+    void bind(Binary search) throws SQLException {
+        Expression array = ((Call) search.right()).arguments().get(0);
+        Expression uncast = array.bare() instanceof Cast cast ? cast.value().bare() : array.bare();
+        Form form = Form.IN_QUERY;
+        List<Expression> others = List.of(search.right());
+        if (uncast instanceof Call list && list.function().equals("ARRAY")) {
+            searchedLists.addAll(List.of(list.span(), array.bare().span()));
+            form = Form.IN_LIST;
+            others = list.arguments();
         } else if (array instanceof Subquery rows && !expressions.types.of(rows).is(Kind.ARRAY)) {
-            expressions.lookUp(left, rows);
-            set = out.sql(rows);
+            expressions.implicit.lookUp(search.left(), rows);
+            others = List.of(rows);
+        }
+        searches.put(
+                search,
+                new Comparison(
+                        form, search, search.left(), "=", !search.operator().equals("="), others));
+    }
+
+    Optional<Comparison> comparison(Syntax node) {
+        return searches.containsKey(node) ? Optional.ofNullable(searches.get(node)) : Comparison.of(node);
+    }
+
+    boolean isSearchedList(Syntax node) {
+        return node instanceof Expression && searchedLists.contains(node.span());
+    }
+
+    /** Writes it with IN, which uses an index. Its operands keep their own SQL. */
+    void search(Binary search) throws SQLException {
+        Comparison lookup = comparison(search).orElseThrow();
+        Expression left = search.left();
+        Span set = search.right().span();
+        out.replace(new Span(left.span().end(), set.start()), lookup.isNegated() ? " NOT IN " : " IN ");
+        if (lookup.form() == Form.IN_LIST) {
+            keepOnly(lookup.others(), set, "(", ")");
+        } else if (lookup.others().get(0) instanceof Subquery) {
+            expressions.lookUp(left);
+            keepOnly(lookup.others(), set, "", "");
         } else {
+            Expression array = ((Call) search.right()).arguments().get(0);
             Optional<String> text = expressions.value(array).text().filter(written -> written.startsWith("{"));
             String json = text.isPresent()
                     ? literal(text.get(), expressions.types.of(left), expressions.casts)
                     : out.sql(array);
             expressions.makeExact(left);
-            set = "(SELECT value FROM json_each(coalesce(" + json + ", '[null]')))"; // so that no array gives NULL
+            out.replace(
+                    set,
+                    "(SELECT value FROM json_each(coalesce(" + json + ", '[null]')))"); // so that no array gives NULL
         }
-        out.replace(comparison, out.sql(left) + (comparison.operator().equals("=") ? " IN " : " NOT IN ") + set);
+    }
+
+    /** Replaces all that stands around and between some values. */
+    private void keepOnly(List<Expression> values, Span place, String before, String after) throws SQLException {
+        int start = place.start();
+        for (Expression value : values) {
+            out.replace(new Span(start, value.span().start()), start == place.start() ? before : ", ");
+            start = value.span().end();
+        }
+        if (start < place.end()) {
+            out.replace(new Span(start, place.end()), values.isEmpty() ? before + after : after);
+        }
     }
 
     /** Returns the SQL for a text such as <code>{1,2}</code>. */

@@ -17,7 +17,7 @@ final class Choices {
     }
 
     static void nullif(Invocation call) throws SQLException {
-        call.dropSchema();
+        call.keep();
         if (call.count() == 2) {
             call.expressions().compare(call.node(), call.node().arguments(), "NULLIF");
         }
@@ -26,7 +26,6 @@ final class Choices {
     /** Translates {@code greatest} or {@code least}, which skip a NULL. SQLite's function gives NULL for one. */
     static void extreme(Invocation call, String function) throws SQLException {
         call.argument(0);
-        call.expressions().unify(call.node(), call.node().arguments());
         if (call.count() == 2
                 && call.values().stream().allMatch(one -> one.fragment().isRepeatable())) {
             call.replace("coalesce(" + function + "(" + call.list() + "), " + call.list() + ")");

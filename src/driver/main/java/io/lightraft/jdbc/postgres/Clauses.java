@@ -180,7 +180,8 @@ final class Clauses {
     private void groupArms(Query query) throws SQLException {
         List<Syntax> arms = query.arms();
         for (Syntax arm : arms) {
-            if (arm instanceof Subquery) {
+            if (arm instanceof Subquery rows) {
+                QueryColumns.fixRandomValuesOf(rows.query(), out);
                 out.wrap(arm, "SELECT * FROM ", "");
             }
         }
@@ -238,18 +239,23 @@ final class Clauses {
                         keyNamed(upsert.constraint().get(), insert.table()));
             }
         }
-        if (insert.rows().isPresent() && !insert.upserts().isEmpty()) {
-            Query rows = insert.rows().get();
-            Syntax last = rows.arms().get(rows.arms().size() - 1);
-            Optional<? extends Syntax> source = last instanceof Select select
-                    ? select.from()
-                    : Optional.of(last).filter(Subquery.class::isInstance);
-            boolean endsWithSource = source.filter(
-                            from -> from.span().end() == rows.span().end())
-                    .isPresent();
-            if (endsWithSource && !out.sql(rows).matches("(?s).*\\) WHERE (1|TRUE)")) { // unless it has been wrapped
-                out.wrap(rows, "", " WHERE TRUE"); // SQLite would take the upsert's ON for a join's
-            }
+    }
+
+    /** SQLite would take an upsert's ON for that of a join. Call it for each query, when it has its implicit casts. */
+    void endBeforeUpsert(Query rows) throws SQLException {
+        if (!(tree.root() instanceof Syntax.Insert insert)
+                || insert.upserts().isEmpty()
+                || insert.rows().filter(own -> own.span().equals(rows.span())).isEmpty()) {
+            return;
+        }
+        Syntax last = rows.arms().get(rows.arms().size() - 1);
+        Optional<? extends Syntax> source = last instanceof Select select
+                ? select.from()
+                : Optional.of(last).filter(Subquery.class::isInstance);
+        boolean endsWithSource =
+                source.filter(from -> from.span().end() == rows.span().end()).isPresent();
+        if (endsWithSource && !out.sql(rows).matches("(?s).*\\) WHERE (1|TRUE)")) { // unless it has been wrapped
+            out.wrap(source.orElseThrow(), "", " WHERE TRUE");
         }
     }
 

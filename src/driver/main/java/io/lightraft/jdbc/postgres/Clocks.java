@@ -3,6 +3,7 @@ package io.lightraft.jdbc.postgres;
 import io.lightraft.jdbc.syntax.Expression;
 import io.lightraft.jdbc.syntax.Expression.Binary;
 import io.lightraft.jdbc.syntax.Expression.Call;
+import io.lightraft.jdbc.text.Sent;
 import java.sql.SQLException;
 import java.time.ZoneOffset;
 
@@ -26,6 +27,15 @@ final class Clocks {
                                         .bare()
                                         .span()
                                         .equals(clock.node().span()));
+    }
+
+    static Sent sentTimezone(Invocation call) throws SQLException {
+        return sentInUtc(call.expressions(), call.node(), call.argument(1));
+    }
+
+    static Sent sentInUtc(Expressions expressions, Expression whole, Expression moment) throws SQLException {
+        return expressions.sent.ofCast(
+                whole, moment, DataType.TIMESTAMP, value -> expressions.casts.convert(value, DataType.TIMESTAMP));
     }
 
     static void timezone(Invocation call) throws SQLException {

@@ -7,6 +7,7 @@ import io.lightraft.jdbc.text.AssumedSchema;
 import io.lightraft.jdbc.text.Insert;
 import io.lightraft.jdbc.text.ParameterKind;
 import io.lightraft.jdbc.text.ParsedSql;
+import io.lightraft.jdbc.text.Pass;
 import io.lightraft.jdbc.text.TableColumn;
 import io.lightraft.jdbc.text.TypedSql;
 import io.lightraft.jdbc.value.CompatibilityMode;
@@ -104,12 +105,12 @@ public final class Compatibility {
                     return new Rewritten(unchanged, "", unchanged, Set.of(), Set.of(), Map.of());
                 }
                 DataStatement statement = new DataStatement(binding.get(), settings);
-                ParsedSql translated = ParsedSql.of(statement.rewrite());
+                Pass pass = statement.bind();
                 AssumedSchema forForms = new AssumedSchema(catalog);
                 boolean givesForms = settings.types() == TypeMode.DECLARED;
                 TypedSql typed = givesForms
-                        ? TypedSql.declared(translated, settings.parameterKinds(), forForms, settings.dateTimes())
-                        : TypedSql.unchanged(translated);
+                        ? pass.withForms(settings.parameterKinds(), forForms, settings.dateTimes())
+                        : pass.withoutForms();
                 // A lookup by a number is the same in any schema, and should cost a node nothing.
                 boolean assumes = givesForms
                         && (!forForms.isEmpty() || !typed.sql().text().equals(sql));

@@ -2,6 +2,7 @@ package io.lightraft.jdbc.postgres;
 
 import io.lightraft.jdbc.postgres.DataType.Kind;
 import io.lightraft.jdbc.syntax.Conversion;
+import io.lightraft.jdbc.syntax.Dialect;
 import io.lightraft.jdbc.syntax.Expression;
 import io.lightraft.jdbc.syntax.Expression.Binary;
 import io.lightraft.jdbc.syntax.Expression.Call;
@@ -24,10 +25,14 @@ import io.lightraft.jdbc.syntax.Syntax.Select;
 import io.lightraft.jdbc.syntax.Syntax.Table;
 import io.lightraft.jdbc.syntax.Syntax.Update;
 import io.lightraft.jdbc.syntax.SyntaxTree;
+import io.lightraft.jdbc.text.Comparison;
 import io.lightraft.jdbc.text.CreateTable;
+import io.lightraft.jdbc.text.DialectRules;
 import io.lightraft.jdbc.text.IndexedExpressions;
 import io.lightraft.jdbc.text.ParameterKind;
-import io.lightraft.jdbc.text.QueryColumns;
+import io.lightraft.jdbc.text.Pass;
+import io.lightraft.jdbc.text.Sent;
+import io.lightraft.jdbc.text.SqlNames;
 import io.lightraft.jdbc.text.TableColumn;
 import io.lightraft.jdbc.text.Writes;
 import io.lightraft.jdbc.value.CompatibilityMode;
@@ -44,8 +49,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** A query or a change of rows, while it is rewritten. */
-final class DataStatement implements Expressions.Context {
+/** PostgreSQL's rules for a query or a change of rows. */
+final class DataStatement implements DialectRules, Expressions.Context {
 
     /**
      * What the result depends on, besides the text and the schema.
@@ -92,6 +97,8 @@ final class DataStatement implements Expressions.Context {
     /** The types to which parameters are cast, by their numbers. */
     final Map<Integer, DataType> castParameters = new HashMap<>();
 
+    private final Set<Span> datesAmongTimestamps = new HashSet<>();
+
     /** The calls that have been rewritten, with the names of their sequences. */
     private final IdentityHashMap<Call, String> sequenceCalls = new IdentityHashMap<>();
 
@@ -106,7 +113,7 @@ final class DataStatement implements Expressions.Context {
         columns = binding.columns();
         types = binding.types();
         casts = new Casts(settings.dateTimes);
-        indexed = new IndexedExpressions(catalog);
+        indexed = new IndexedExpressions(catalog, DialectRules.NONE);
         expressions = new Expressions(tree, names, types, this, casts);
         out = expressions.out;
         clauses = new Clauses(binding, out);
@@ -121,7 +128,8 @@ final class DataStatement implements Expressions.Context {
         }
     }
 
-    String rewrite() throws SQLException {
+    /** Binds the statement, and returns the pass that prints it. */
+    Pass bind() throws SQLException {
         requireSchemas();
         IdentityHashMap<Syntax, TableColumn> storedValues = new IdentityHashMap<>();
         IdentityHashMap<Syntax, List<TableColumn>> storedQueries = new IdentityHashMap<>();
@@ -142,12 +150,12 @@ final class DataStatement implements Expressions.Context {
                 }
             }
         }
-        Set<Span> datesAmongTimestamps = datesAmongTimestamps();
+        datesAmongTimestamps.addAll(datesAmongTimestamps());
         if (settings.mode.isPostgresql15()) {
             labels.foldAliases();
         }
         for (Syntax node : tree.nodes()) {
-            translate(node);
+            expressions.bind(node);
             if (node instanceof Cast cast && DataType.of(cast.type()).is(Kind.INTEGER)) {
                 noteParametersOf(cast);
             } else if (node instanceof Cast cast
@@ -166,7 +174,8 @@ final class DataStatement implements Expressions.Context {
                 noteParameters(choice.results());
             } else if (node instanceof Item item
                     && datesAmongTimestamps.contains(item.value().span())) {
-                widen(item);
+                expressions.sent.cast(
+                        item.value(), DataType.TIMESTAMP, date -> casts.convert(date, DataType.TIMESTAMP));
             }
             TableColumn column = storedValues.get(node);
             List<TableColumn> row = storedQueries.get(node);
@@ -176,16 +185,46 @@ final class DataStatement implements Expressions.Context {
                 assignRows((Query) node, row);
             }
         }
-        SequenceCalls.requireDrawable(tree, sequenceCalls);
-        if (tree.root() instanceof Update update && update.from().isEmpty() && readsItsTable(update)) {
-            // With FROM, SQLite computes all new values before it changes a row. Otherwise a subquery sees the changes.
-            out.wrap(update.assignments().get(update.assignments().size() - 1), "", " FROM (SELECT 1)");
+        return new Pass(tree, names, out, this);
+    }
+
+    @Override
+    public Sent sent(Expression value) {
+        return expressions.sent.of(value);
+    }
+
+    @Override
+    public boolean castsColumn(Query query, int column) {
+        return expressions.sent.castsColumn(query, column);
+    }
+
+    @Override
+    public boolean keepsFraction(Binary operation) throws SQLException {
+        return expressions.keepsFraction(operation);
+    }
+
+    @Override
+    public Optional<Comparison> comparison(Syntax node) {
+        return expressions
+                .arrays
+                .comparison(node)
+                .filter(found -> !found.others().isEmpty());
+    }
+
+    @Override
+    public void cast(Syntax node) throws SQLException {
+        expressions.sent.print(node);
+        if (node instanceof Query query) {
+            clauses.endBeforeUpsert(query);
+            if (settings.mode.isPostgresql15()) {
+                errors.guardRows(query);
+            }
         }
-        return out.sql();
     }
 
     /** A node's operands have no SQL of their own once it is replaced, so what changes them comes first. */
-    private void translate(Syntax node) throws SQLException {
+    @Override
+    public void write(Syntax node) throws SQLException {
         boolean isPostgresql15 = settings.mode.isPostgresql15();
         Conversion toLabel = Conversion.NONE;
         if (isPostgresql15) {
@@ -211,6 +250,16 @@ final class DataStatement implements Expressions.Context {
             expressions.series.addSource(select);
         } else if (node instanceof Query query) {
             ordering.finish(query);
+        } else if (node instanceof Item item
+                && item.value() instanceof Expression.Reference date
+                && datesAmongTimestamps.contains(date.span())) {
+            out.label(item, tree.source(date.name().span()));
+        } else if (node instanceof Update update && update.from().isEmpty() && readsItsTable(update)) {
+            // With FROM, SQLite computes all new values before it changes a row. Otherwise a subquery sees the changes.
+            out.wrap(update.assignments().get(update.assignments().size() - 1), "", " FROM (SELECT 1)");
+        }
+        if (!(node instanceof Expression) && node.span().equals(tree.root().span())) {
+            SequenceCalls.requireDrawable(tree, sequenceCalls);
         }
     }
 
@@ -242,13 +291,6 @@ final class DataStatement implements Expressions.Context {
             }
         }
         return dates;
-    }
-
-    private void widen(Item date) throws SQLException {
-        out.replace(date.value(), casts.convert(expressions.value(date.value()), DataType.TIMESTAMP));
-        if (date.value() instanceof Expression.Reference column) {
-            out.label(date, tree.source(column.name().span()));
-        }
     }
 
     /** Refuses {@code audit.t} if the one table with that name was created in another schema. */
@@ -325,7 +367,7 @@ final class DataStatement implements Expressions.Context {
     private void assign(Expression value, TableColumn column) throws SQLException {
         DataType type = columns.typeOf(column).type();
         if (value.isLiteral(Literal.Kind.DEFAULT)) {
-            out.replace(value, defaultOf(column, value));
+            assignDefault(value, column);
             return;
         } else if (type.is(Kind.INTEGER)) {
             noteParametersOf(value);
@@ -335,11 +377,12 @@ final class DataStatement implements Expressions.Context {
         if (!element.is(Kind.UNKNOWN)
                 && value instanceof Literal array
                 && array.value().startsWith("{")) {
-            out.replace(value, ArrayFunctions.literal(array.value(), element, casts));
+            expressions.sent.cast(value, type, given -> ArrayFunctions.literal(array.value(), element, casts));
         } else if (type.is(Kind.INTEGER) && mayHaveFraction(value)) {
-            out.replace(value, casts.assign(new Value(out.fragment(value), DataType.NUMERIC), type));
+            expressions.sent.cast(
+                    value, type, given -> casts.assign(new Value(given.fragment(), DataType.NUMERIC), type));
         } else if (!(value instanceof Parameter) || !settings.parameterTypes.isEmpty()) {
-            out.replace(value, casts.assign(expressions.value(value), type));
+            expressions.sent.cast(value, type, given -> casts.assign(given, type));
         }
     }
 
@@ -382,12 +425,14 @@ final class DataStatement implements Expressions.Context {
                     == selected.origins().size();
             DataType from =
                     isConverted ? DataType.UNKNOWN : types.typed(selected).type();
-            conversions.add(value -> Fragment.plain(casts.assign(new Value(value, from), to)));
+            Conversion cast = value -> Fragment.plain(casts.assign(new Value(value, from), to));
+            Fragment column = Fragment.plain(SqlNames.quote(selected.name()));
+            conversions.add(cast.of(column).equals(column) ? Conversion.NONE : cast);
             if (to.is(Kind.INTEGER)) {
                 noteParametersOf(query);
             }
         }
-        QueryColumns.convert(query, conversions, out);
+        expressions.sent.castColumns(query, conversions);
     }
 
     /** SQLite would add to the year. */
@@ -401,7 +446,7 @@ final class DataStatement implements Expressions.Context {
     }
 
     /** SQLite lacks the value DEFAULT. A rowid is generated for NULL. */
-    private String defaultOf(TableColumn column, Expression keyword) throws SQLException {
+    private void assignDefault(Expression keyword, TableColumn column) throws SQLException {
         String value = catalog.defaultOf(column);
         boolean isInserted = tree.root() instanceof Syntax.Insert insert
                 && insert.rows()
@@ -410,7 +455,15 @@ final class DataStatement implements Expressions.Context {
         if (!isInserted && Sequences.ofDefault(value).isPresent()) {
             throw new Refusal(tree.source(keyword), "Set " + column.name() + " to a value from nextval().");
         }
-        return "(" + value + ")";
+        Sent outcome = SyntaxTree.parseDefinition(value, Dialect.SQLITE).stream()
+                .flatMap(definition -> definition.root().children().stream())
+                .filter(Literal.class::isInstance)
+                .map(Literal.class::cast)
+                .map(constant -> SentValues.inParentheses(
+                        keyword, new Literal(keyword.span(), constant.kind(), constant.value())))
+                .findFirst()
+                .orElse(Sent.UNTYPED);
+        expressions.sent.replace(keyword, outcome, given -> "(" + value + ")");
     }
 
     @Override

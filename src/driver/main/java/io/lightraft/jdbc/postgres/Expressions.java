@@ -21,7 +21,6 @@ import io.lightraft.jdbc.syntax.Expression.Row;
 import io.lightraft.jdbc.syntax.Expression.Star;
 import io.lightraft.jdbc.syntax.Expression.Subquery;
 import io.lightraft.jdbc.syntax.Expression.Unary;
-import io.lightraft.jdbc.syntax.Fragment;
 import io.lightraft.jdbc.syntax.Names;
 import io.lightraft.jdbc.syntax.Rewriter;
 import io.lightraft.jdbc.syntax.Span;
@@ -32,14 +31,12 @@ import io.lightraft.jdbc.syntax.Syntax.Query;
 import io.lightraft.jdbc.syntax.Syntax.Select;
 import io.lightraft.jdbc.syntax.Syntax.Table;
 import io.lightraft.jdbc.syntax.SyntaxTree;
+import io.lightraft.jdbc.text.Comparison;
 import io.lightraft.jdbc.text.CreateTable;
-import io.lightraft.jdbc.text.QueryColumns;
-import io.lightraft.jdbc.text.TimeSql;
+import io.lightraft.jdbc.text.Sent;
 import io.lightraft.jdbc.value.Decimals;
-import io.lightraft.jdbc.value.UuidForm;
 import java.sql.SQLException;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -94,10 +91,6 @@ final class Expressions {
         }
     }
 
-    /** The texts that sort among dates and times as PostgreSQL sorts their values. */
-    private static final Pattern SORTS_AS_DATE =
-            Pattern.compile("(\\d{4}(-[-\\d T:.]*)?|\\d\\d(:[\\d:.]*)?|-?infinity)?");
-
     private static final Pattern KEPT_SCHEMA = Pattern.compile("(?i)|main|temp|information_schema|pg_catalog");
 
     final Rewriter out;
@@ -107,9 +100,11 @@ final class Expressions {
     final Context context;
     final Casts casts;
 
-    /** Whether {@code types=declared} passes over the SQL, so that comparisons and divisions are converted here. */
+    /** Whether it is a piece of a table or index. It gets no forms of columns, so its comparisons and divisions are converted here. */
     final boolean isDefinition;
 
+    final SentValues sent;
+    final ImplicitCasts implicit;
     final Intervals intervals;
     final ArrayFunctions arrays;
     final JsonTexts jsonTexts;
@@ -126,6 +121,8 @@ final class Expressions {
         this.casts = casts;
         isDefinition = tree.root() instanceof Definition;
         out = new Rewriter(tree, names);
+        sent = new SentValues(this);
+        implicit = new ImplicitCasts(this);
         intervals = new Intervals(this);
         arrays = new ArrayFunctions(this);
         jsonTexts = new JsonTexts(this);
@@ -159,7 +156,11 @@ final class Expressions {
     /** Rewrites a definition, and returns it. It has a type if it is one expression. */
     Value rewriteDefinition() throws SQLException {
         for (Syntax node : tree.nodes()) {
+            bind(node);
+        }
+        for (Syntax node : tree.nodes()) {
             rewrite(node);
+            sent.print(node);
         }
         List<Syntax> parts = tree.root().children();
         boolean isValue =
@@ -169,9 +170,44 @@ final class Expressions {
                 isValue && parts.get(0) instanceof Expression value ? types.of(value) : DataType.UNKNOWN);
     }
 
+    /** Finds what a node becomes, and the implicit casts of its operands. Call it for all nodes before any is rewritten. */
+    void bind(Syntax node) throws SQLException {
+        if (node instanceof Binary search && ArrayFunctions.isSearch(search)) {
+            arrays.bind(search);
+        } else if (node instanceof In in && in.set() instanceof Subquery rows) {
+            implicit.lookUp(in.value(), rows);
+        } else if (!sides(node).isEmpty()) {
+            implicit.compare((Expression) node, sides(node), /* returnsFirst= */ node instanceof Call);
+        }
+        if (node instanceof Case choice) {
+            implicit.unify(choice, choice.results());
+        } else if (node instanceof Call call) {
+            implicit.unify(call, call.choices());
+            sent.put(call, Signatures.of(call).outcome().of(new Invocation(call, this)));
+        } else if (node instanceof Cast cast) {
+            sent.put(cast, sentCast(cast));
+        } else if (node instanceof Binary operation && operation.isArithmetic()) {
+            sent.put(operation, sentArithmetic(operation));
+        } else if (node instanceof Binary shift && shift.operator().equals("AT TIME ZONE")) {
+            sent.put(shift, Clocks.sentInUtc(this, shift, shift.left()));
+        }
+    }
+
+    /** Returns the values that a node compares, or none. */
+    private static List<Expression> sides(Syntax node) {
+        return Comparison.of(node)
+                .map(comparison -> Stream.concat(Stream.of(comparison.left()), comparison.others().stream())
+                        .toList())
+                .orElse(node instanceof In in ? List.of(in.value()) : List.of());
+    }
+
     /** Rewrites a node. Call it for each, from the inside out. */
     void rewrite(Syntax node) throws SQLException {
-        if (node instanceof Reference reference && !reference.name().qualifier().isEmpty()) {
+        if (arrays.isSearchedList(node)) {
+            intervals.requireTaken(node);
+            return;
+        } else if (node instanceof Reference reference
+                && !reference.name().qualifier().isEmpty()) {
             dropSchema(
                     reference,
                     reference.name().qualifier(),
@@ -185,29 +221,18 @@ final class Expressions {
             operation(operation);
         } else if (node instanceof Like like) {
             like(like);
-        } else if (node instanceof Between range) {
-            compare(range, List.of(range.value(), range.low(), range.high()), "BETWEEN");
-        } else if (node instanceof In in && in.set() instanceof Subquery rows) {
-            lookUp(in.value(), rows);
-        } else if (node instanceof In in) {
-            List<Expression> sides = new ArrayList<>(List.of(in.value()));
-            sides.addAll(in.set() instanceof Row list ? list.items() : List.of());
-            compare(in, sides, "IN");
+        } else if (node instanceof In in && in.set() instanceof Subquery) {
+            lookUp(in.value());
+        } else if (node instanceof Between || node instanceof In) {
+            compare((Expression) node, sides(node), node instanceof In ? "IN" : "BETWEEN");
         } else if (node instanceof Unary sign && "+-".contains(sign.operator()) && intervals.has(sign.operand())) {
             intervals.sign(sign);
         } else if (node instanceof Unary unary && unary.operator().endsWith("NULL")) {
             group(unary.operand(), unary.operator());
         } else if (node instanceof Unary unary && unary.operator().equals("~") && unary.operand() instanceof Binary) {
             out.wrap(unary.operand(), "(", ")");
-        } else if (node instanceof Case choice) {
-            if (choice.operand().isPresent()) {
-                compare(
-                        choice,
-                        Stream.concat(choice.operand().stream(), choice.whens().stream())
-                                .toList(),
-                        "CASE");
-            }
-            unify(choice, choice.results());
+        } else if (node instanceof Case choice && choice.operand().isPresent()) {
+            compare(choice, sides(choice), "CASE");
         } else if (node instanceof Select select) {
             makeExact(select, arms.contains(select.span()));
         } else if (node instanceof Cast cast) {
@@ -338,7 +363,7 @@ final class Expressions {
         }
     }
 
-    /** Gives literals the type of what they are compared with, and removes the errors of floating point. */
+    /** Removes the errors of floating point from the sides of a comparison, and keeps them together. */
     void compare(Expression whole, List<Expression> sides, String operator) throws SQLException {
         if (sides.stream().anyMatch(intervals::has)) {
             intervals.compare(whole, sides);
@@ -346,24 +371,6 @@ final class Expressions {
         }
         boolean isLookup = operator.equals("=") || (whole instanceof In in && !in.isNegated());
         Optional<String> lookup = jsonTexts.compare(whole, sides, isLookup);
-        // In a statement, types=declared compares columns with each other and with parameters.
-        boolean isSettled = !isDefinition;
-        for (Expression side : sides) {
-            isSettled &= isSimple(side);
-        }
-        if (!isSettled || sides.stream().anyMatch(side -> side.isLiteral(Literal.Kind.TEXT))) {
-            DataType type = types.oneOf(sides).type();
-            if (type.isTemporal()) {
-                requireIsoTexts(sides, type);
-            }
-            if (type.is(Kind.BOOLEAN, Kind.ARRAY, Kind.BYTES) || (isDefinition && !type.isNumber())) {
-                convertConstantsAndDates(sides, type);
-            } else if (type.isNumber() && (isDefinition || !context.mayBeIndexed(whole))) {
-                unquoteNumbers(sides);
-            } else if (type.isTemporal() && !isSettled) {
-                compareTimes(sides, type, /* returnsFirst= */ operator.equals("NULLIF"));
-            }
-        }
         for (int i = 0; i < sides.size(); i++) {
             makeExact(sides.get(i));
             if (i == 0 || !operator.equals("IN")) {
@@ -375,92 +382,8 @@ final class Expressions {
         }
     }
 
-    /** SQLite would compare 'today' or '03/01/2026' with a date letter by letter. That is right only for ISO 8601. */
-    private void requireIsoTexts(List<Expression> sides, DataType type) throws SQLException {
-        for (Expression side : sides) {
-            if (side.bare() instanceof Literal text
-                    && text.kind() == Literal.Kind.TEXT
-                    && !SORTS_AS_DATE.matcher(text.value()).matches()
-                    && !casts.spells(text.value(), type)) {
-                throw refusal(side, "Write dates and times as in ISO 8601, or use now() or current_date.");
-            }
-        }
-    }
-
-    private boolean isSimple(Expression value) throws SQLException {
-        if (value instanceof Reference name) {
-            return !types.isComputedElsewhere(name) || !types.of(name).isTemporal();
-        }
-        return value instanceof Parameter || value instanceof Literal;
-    }
-
-    /** SQLite reads a text as a number only beside a column. Elsewhere it is above every number. */
-    private void unquoteNumbers(List<Expression> values) throws SQLException {
-        for (Expression value : values) {
-            if (value.bare() instanceof Literal text
-                    && text.kind() == Literal.Kind.TEXT
-                    && Casts.isNumber(text.value())) {
-                out.replace(value, "(" + text.value() + ")");
-            }
-        }
-    }
-
-    private void convertConstantsAndDates(List<Expression> sides, DataType type) throws SQLException {
-        for (Expression side : sides) {
-            Value value = value(side);
-            // types=declared finds a UUID that a column holds as 16 bytes.
-            boolean isUuid = !isDefinition
-                    && type.is(Kind.BYTES)
-                    && value.text().filter(UuidForm::isText).isPresent();
-            if ((value.text().isPresent() && !isUuid) || value.type().is(Kind.DATE)) {
-                out.replace(side, casts.convert(value, type));
-            }
-        }
-    }
-
-    /** {@code types=declared} compares columns. It doesn't know the type of what is computed here. */
-    private void compareTimes(List<Expression> sides, DataType type, boolean returnsFirst) throws SQLException {
-        Expression first = sides.get(0);
-        boolean meetsOnlyDates = !returnsFirst && sides.size() > 1;
-        for (Expression other : sides.subList(1, sides.size())) {
-            meetsOnlyDates &= types.of(other).is(Kind.DATE);
-        }
-        boolean hasColumn = isSimple(first) && types.of(first).kind() == type.kind();
-        boolean keepsDates = meetsOnlyDates || types.of(first).is(Kind.DATE); // a date may have an index
-        for (Expression side : sides) {
-            if (type.is(Kind.DATE, Kind.TIMESTAMP)) {
-                context.dependsOnType(side);
-            }
-            Value value = value(side);
-            boolean isText = !hasColumn
-                    && value.text().filter(text -> casts.spells(text, type)).isPresent();
-            if (isText || (!keepsDates && !isSimple(first) && value.type().is(Kind.DATE))) {
-                value = new Value(Fragment.plain(casts.convert(value, type)), type);
-            } else if (isSimple(side) && !(side instanceof Parameter)) {
-                continue;
-            }
-
-            out.replace(
-                    side,
-                    keepsDates && value.type().is(Kind.TIMESTAMP)
-                            ? besideDates(value.fragment()).sql()
-                            : value.sql());
-        }
-    }
-
-    /** Makes midnight only a date. With {@code ||}, {@code types=declared} doesn't cut a constant to its date. */
-    private static Fragment besideDates(Fragment timestamp) throws SQLException {
-        return TimeSql.shortest(timestamp, DataType.TIMESTAMP.size()).map(sql -> "(" + sql + " || '')");
-    }
-
-    /** Makes the two sides of {@code IN (SELECT …)} comparable. */
-    void lookUp(Expression value, Subquery rows) throws SQLException {
-        DataType type = types.of(value);
-        if (type.is(Kind.DATE) && types.of(rows).is(Kind.TIMESTAMP)) {
-            QueryColumns.convert(rows.query(), List.of(Expressions::besideDates), out);
-        } else if (type.is(Kind.TIMESTAMP) && !isSimple(value) && types.of(rows).is(Kind.DATE)) {
-            out.convert(value, Expressions::besideDates);
-        }
+    /** Prepares the value before {@code IN (SELECT …)}. */
+    void lookUp(Expression value) throws SQLException {
         makeExact(value);
         group(value, "IN");
     }
@@ -514,6 +437,30 @@ final class Expressions {
                 : Optional.empty();
     }
 
+    private Sent sentArithmetic(Binary operation) throws SQLException {
+        DataType type = types.of(operation);
+        if (type.is(Kind.DATE)) {
+            return Sent.DATE;
+        } else if (type.is(Kind.INTERVAL)
+                || type.isTemporal()
+                || types.of(operation.left()).isTemporal()) {
+            return Sent.UNTYPED;
+        }
+        return isDecimalRemainder(operation) ? sentRemainder(operation) : new Sent.As(operation);
+    }
+
+    private boolean isDecimalRemainder(Binary operation) throws SQLException {
+        return operation.operator().equals("%")
+                && types.of(operation).is(Kind.DECIMAL)
+                && !context.mayBeIndexed(operation);
+    }
+
+    /** See {@link #remainder}. */
+    Sent sentRemainder(Binary operation) throws SQLException {
+        Typed typed = types.typed(operation);
+        return Sent.decimalIf(typed.type().is(Kind.DECIMAL) && typed.places().isPresent());
+    }
+
     private void arithmetic(Binary operation) throws SQLException {
         Expression left = operation.left();
         Expression right = operation.right();
@@ -534,15 +481,18 @@ final class Expressions {
         } else if (isNoNumber(left) || isNoNumber(right)) {
             throw refusal(
                     operation, "Only numbers can be computed with. For JSON, use a function such as json_remove.");
-        } else if (operator.equals("/") && mayDivideIntegers(operation)) {
+        } else if (keepsFraction(operation)) {
             out.replace(operation.operatorSpan(), "* 1.0 /");
-        } else if (type.is(Kind.DECIMAL) && operator.equals("%") && !context.mayBeIndexed(operation)) {
+        } else if (isDecimalRemainder(operation)) {
             remainder(operation);
         }
     }
 
-    /** SQLite holds 5.00 as an integer, and the 2 of {@code coalesce(rate, 2)}. {@code types=declared} sees to decimals. */
-    private boolean mayDivideIntegers(Binary division) throws SQLException {
+    /** SQLite holds 5.00 as an integer, and the 2 of {@code coalesce(rate, 2)}. The forms of columns see to decimals. */
+    boolean keepsFraction(Binary division) throws SQLException {
+        if (!division.operator().equals("/")) {
+            return false;
+        }
         DataType type = types.of(division);
         return type.is(Kind.DECIMAL)
                 ? isDefinition || types.hasLongSum(division)
@@ -588,29 +538,15 @@ final class Expressions {
         return Times.compute(value(left), operator, value(right));
     }
 
-    /** Gives the texts among some choices the type of the others, and the dates that of the timestamps. */
-    void unify(Expression whole, List<Expression> choices) throws SQLException {
-        DataType type = choices.size() > 1 ? types.oneOf(choices).type() : DataType.UNKNOWN;
-        if (type.isNumber()) {
-            unquoteNumbers(choices);
+    private Sent sentCast(Cast cast) throws SQLException {
+        if (types.isSqlites(cast)) {
+            return new Sent.As(cast);
+        } else if (types.of(cast).is(Kind.INTERVAL)) {
+            return Sent.UNTYPED;
         }
-        for (Expression choice : choices) {
-            boolean isTruth = type.is(Kind.BOOLEAN) && choice instanceof Literal text && Casts.isTruth(text.value());
-            boolean isMoment = type.isTemporal()
-                    && choice.bare() instanceof Literal text
-                    && text.kind() == Literal.Kind.TEXT
-                    && casts.spells(text.value(), type);
-            if (isMoment && !context.mayBeIndexed(whole)) {
-                out.replace(choice, casts.convert(value(choice.bare()), type));
-            } else if (type.is(Kind.ARRAY)
-                    && choice instanceof Literal empty
-                    && empty.value().equals("{}")
-                    && !context.mayBeIndexed(whole)) {
-                out.replace(choice, casts.assign(value(choice), type));
-            } else if (isTruth || type.is(Kind.TIMESTAMP) || (type.is(Kind.BYTES) && !context.mayBeIndexed(whole))) {
-                out.replace(choice, casts.assign(value(choice), type));
-            }
-        }
+        return showsText(cast, sent.unprinted(cast.value()))
+                ? SentValues.inParentheses(cast, cast.value())
+                : sent.ofCast(cast, cast.value(), target(cast), value -> converted(cast, value));
     }
 
     private void cast(Cast cast) throws SQLException {
@@ -621,21 +557,34 @@ final class Expressions {
             return;
         }
         Value value = value(cast.value());
-        DataType target = cast.type().equalsIgnoreCase("regclass") ? DataType.TEXT : context.typeNamed(cast.type());
-        if (target.isTemporal() && value.text().filter("now"::equalsIgnoreCase).isPresent()) {
-            out.replace(cast, Times.now(target, context.offset(tree.source(cast))));
-        } else if (target.is(Kind.ARRAY)
-                && value.text().filter(text -> text.matches("(?s)\\{.+}")).isPresent()) {
-            out.replace(
-                    cast, ArrayFunctions.literal(value.text().orElseThrow(), DataType.ofElements(cast.type()), casts));
-        } else if (cast.value().bare() instanceof Reference
-                && DataType.of(cast.type()).is(Kind.TEXT)
-                && casts.cast(value, target).equals(value.sql())) {
-            out.replace(cast, "(" + value.operand() + ")"); // see isCastToText
+        if (showsText(cast, value)) {
+            out.replace(cast, "(" + value.operand() + ")");
         } else {
-            String converted = casts.cast(value, target);
+            String converted = converted(cast, value);
             out.replace(cast, cast.value().isAtomic() || !converted.equals(value.sql()) ? converted : value.operand());
         }
+    }
+
+    private DataType target(Cast cast) throws SQLException {
+        return cast.type().equalsIgnoreCase("regclass") ? DataType.TEXT : context.typeNamed(cast.type());
+    }
+
+    private String converted(Cast cast, Value value) throws SQLException {
+        DataType target = target(cast);
+        if (target.isTemporal() && value.text().filter("now"::equalsIgnoreCase).isPresent()) {
+            return Times.now(target, context.offset(tree.source(cast)));
+        } else if (target.is(Kind.ARRAY)
+                && value.text().filter(text -> text.matches("(?s)\\{.+}")).isPresent()) {
+            return ArrayFunctions.literal(value.text().orElseThrow(), DataType.ofElements(cast.type()), casts);
+        }
+        return casts.cast(value, target);
+    }
+
+    /** Whether a cast of a column to a text changes nothing, but must show in a definition; see {@link #isCastToText}. */
+    private boolean showsText(Cast cast, Value value) throws SQLException {
+        return cast.value().bare() instanceof Reference
+                && DataType.of(cast.type()).is(Kind.TEXT)
+                && converted(cast, value).equals(value.sql());
     }
 
     /** A CAST would keep SQLite from using an index, so two pairs of parentheses tell an enum from its text. */

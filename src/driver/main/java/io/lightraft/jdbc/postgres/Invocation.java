@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** A call while it is translated. Its arguments are in SQLite's SQL already. */
+/** A call while it is bound or translated. For the latter, its arguments are in SQLite's SQL already. */
 record Invocation(Call node, Expressions expressions) {
     String function() {
         return node.function();
@@ -84,13 +84,8 @@ record Invocation(Call node, Expressions expressions) {
         expressions.out.replace(node.nameSpan(), function);
     }
 
-    /** Leaves the call to SQLite, without a schema. The arguments among which it chooses get one type. */
+    /** Leaves the call to SQLite, without a schema. */
     void keep() throws SQLException {
-        dropSchema();
-        expressions.unify(node, node.choices());
-    }
-
-    void dropSchema() throws SQLException {
         if (expressions.tree.source(node.nameSpan()).contains(".")) {
             rename(function().toLowerCase(Locale.ROOT));
         }

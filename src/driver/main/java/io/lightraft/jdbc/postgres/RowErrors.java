@@ -30,15 +30,21 @@ final class RowErrors {
     private final Expressions expressions;
     private final Rewriter out;
 
-    /** The subqueries that may give any number of rows. */
-    private final Set<Span> sets = new HashSet<>();
+    /** The queries that must not give several rows. */
+    private final Set<Span> singleRows = new HashSet<>();
 
     RowErrors(Expressions expressions) {
         this.expressions = expressions;
         out = expressions.out;
+        Set<Span> sets = new HashSet<>();
         for (Syntax node : expressions.tree.nodes()) {
             for (Syntax rows : setsIn(node)) {
                 sets.add(rows instanceof Expression value ? value.bare().span() : rows.span());
+            }
+        }
+        for (Subquery rows : expressions.tree.all(Subquery.class)) {
+            if (!sets.contains(rows.span())) {
+                singleRows.add(rows.query().span());
             }
         }
     }
@@ -63,9 +69,14 @@ final class RowErrors {
                 && mod.function().equals("MOD")
                 && mod.arguments().size() == 2) {
             guardDivisor(mod, mod.arguments().get(0), mod.arguments().get(1));
-        } else if (node instanceof Subquery rows && !sets.contains(rows.span()) && mayGiveSeveralRows(rows.query())) {
+        }
+    }
+
+    /** Call it for each query, when it has its SQL. */
+    void guardRows(Query query) throws SQLException {
+        if (singleRows.contains(query.span()) && mayGiveSeveralRows(query)) {
             // Its columns stay plain ones, with their types and collations.
-            out.wrap(rows, "(SELECT * FROM ", " GROUP BY NULL HAVING count(*) = 1 OR " + SEVERAL_ROWS + ")");
+            out.wrap(query, "SELECT * FROM (", ") GROUP BY NULL HAVING count(*) = 1 OR " + SEVERAL_ROWS);
         }
     }
 

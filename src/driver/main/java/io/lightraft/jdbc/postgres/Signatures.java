@@ -4,6 +4,7 @@ import static io.lightraft.jdbc.postgres.TextFunctions.padding;
 
 import io.lightraft.jdbc.postgres.Types.Typed;
 import io.lightraft.jdbc.syntax.Expression.Call;
+import io.lightraft.jdbc.text.Sent;
 import io.lightraft.jdbc.value.CompatibilityMode;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -25,13 +26,21 @@ final class Signatures {
         void write(Invocation call) throws SQLException;
     }
 
-    record Signature(Result result, Translation translation) {}
+    /** Tells what the translation makes of a call, where SQLite's function of that name would give something else. */
+    interface Outcome {
+        Sent of(Invocation call) throws SQLException;
+    }
+
+    record Signature(Result result, Translation translation, Outcome outcome) {}
 
     private static final Result CHOSEN = (types, call) -> types.oneOf(call.choices());
     private static final Result OF_ARGUMENT = (types, call) -> types.oneOf(call.arguments());
     private static final Translation KEPT = Invocation::keep;
     private static final Translation CLOCK = Clocks::now;
-    private static final Signature UNKNOWN = new Signature(CHOSEN, KEPT);
+    private static final Outcome ITSELF = call -> new Sent.As(call.node());
+    private static final Outcome UNTYPED = call -> Sent.UNTYPED;
+    private static final Outcome ARGUMENT = call -> SentValues.inParentheses(call.node(), call.argument(0));
+    private static final Signature UNKNOWN = new Signature(CHOSEN, KEPT, ITSELF);
     private static final String CUT = "substr($1, 1, max($2, 0))";
     private static final Map<String, Signature> ROWS = new HashMap<>();
 
@@ -46,17 +55,17 @@ final class Signatures {
         row("ABS", OF_ARGUMENT, KEPT);
         row("SIGN", OF_ARGUMENT, NumberFunctions::ofExactValue);
         row("FLOOR CEIL CEILING TRUNC", Types::ofRounded, NumberFunctions::ofExactValue);
-        row("ROUND", Types::ofRounded, NumberFunctions::round);
-        row("MOD", Types::ofRemainder, NumberFunctions::mod);
+        row("ROUND", Types::ofRounded, NumberFunctions::round, NumberFunctions::sentRound);
+        row("MOD", Types::ofRemainder, NumberFunctions::mod, NumberFunctions::sentMod);
         row("SQRT POWER EXP LN", DataType.DOUBLE, KEPT);
-        row("RANDOM", DataType.DOUBLE, NumberFunctions::random);
+        row("RANDOM", always(DataType.DOUBLE), NumberFunctions::random, call -> Sent.DECIMAL);
 
         // Aggregates and windows
         row("COUNT", DataType.BIGINT, NumberFunctions::ofExactValue);
         row("SUM", Types::ofSum, KEPT);
         row("AVG", Types::ofAverage, KEPT);
-        row("BOOL_OR", DataType.BOOLEAN, renamed("max"));
-        row("BOOL_AND EVERY", DataType.BOOLEAN, renamed("min"));
+        row("BOOL_OR", always(DataType.BOOLEAN), renamed("max"), ARGUMENT);
+        row("BOOL_AND EVERY", always(DataType.BOOLEAN), renamed("min"), ARGUMENT);
         row("STRING_AGG", DataType.UNKNOWN, TextFunctions::stringAgg);
         row("ROW_NUMBER RANK DENSE_RANK", DataType.BIGINT, KEPT);
 
@@ -87,19 +96,19 @@ final class Signatures {
         row("REGEXP_REPLACE", DataType.TEXT, TextFunctions::regexpReplace);
 
         // Dates and times
-        row("NOW CURRENT_TIMESTAMP LOCALTIMESTAMP SYSDATE", DataType.TIMESTAMP, CLOCK);
+        row("NOW CURRENT_TIMESTAMP LOCALTIMESTAMP SYSDATE", always(DataType.TIMESTAMP), CLOCK, UNTYPED);
         row("CLOCK_TIMESTAMP STATEMENT_TIMESTAMP TRANSACTION_TIMESTAMP", DataType.TIMESTAMP, CLOCK);
-        row("CURRENT_DATE", DataType.DATE, CLOCK);
-        row("CURRENT_TIME LOCALTIME", DataType.TIME, CLOCK);
-        row("TIMEZONE", DataType.TIMESTAMP, Clocks::timezone);
+        row("CURRENT_DATE", always(DataType.DATE), CLOCK, UNTYPED);
+        row("CURRENT_TIME LOCALTIME", always(DataType.TIME), CLOCK, UNTYPED);
+        row("TIMEZONE", always(DataType.TIMESTAMP), Clocks::timezone, Clocks::sentTimezone);
         row("DATE", (types, call) -> Typed.of(call.arguments().size() == 1 ? DataType.DATE : DataType.UNKNOWN), KEPT);
-        row("EXTRACT", DataType.NUMERIC, TimeFunctions::extract);
+        row("EXTRACT", always(DataType.NUMERIC), TimeFunctions::extract, TimeFunctions::sentExtract);
         row("DATE_PART", DataType.DOUBLE, TimeFunctions::datePart);
         row("DATE_TRUNC", DataType.TIMESTAMP, TimeFunctions::truncate);
         row("MAKE_INTERVAL", DataType.INTERVAL, Intervals::make);
 
         // Arrays, JSON and rows
-        row("ARRAY", DataType.ARRAY, call -> call.expressions().arrays.construct(call));
+        row("ARRAY", DataType.ARRAY, call -> call.replace("json_array(" + call.list() + ")"));
         row("ARRAY_AGG", DataType.ARRAY, ArrayFunctions::aggregate);
         row("JSON_AGG JSONB_AGG", DataType.JSON, JsonFunctions::aggregate);
         row("JSON_BUILD_OBJECT JSONB_BUILD_OBJECT", DataType.JSON, JsonFunctions::buildObject);
@@ -107,7 +116,11 @@ final class Signatures {
         row("TO_JSON ROW_TO_JSON", DataType.JSON, JsonFunctions::toJson);
         row("JSONB_SET JSONB_INSERT", DataType.UNKNOWN, JsonFunctions::refusePath);
         row("JSON_ARRAY JSON_OBJECT JSON_GROUP_ARRAY", DataType.UNKNOWN, JsonFunctions::addOffsets);
-        row("GENERATE_SERIES", Series::typeOf, call -> call.expressions().series.translate(call));
+        row(
+                "GENERATE_SERIES",
+                Series::typeOf,
+                call -> call.expressions().series.translate(call),
+                call -> Sent.decimalIf(call.type().is(DataType.Kind.DECIMAL)));
 
         // Keys
         row("GEN_RANDOM_UUID UUID_GENERATE_V4 RANDOM_UUID UUIDV4 UUID", DataType.UUID, renamed("uuid4"));
@@ -127,14 +140,22 @@ final class Signatures {
     }
 
     private static void row(String functions, DataType result, Translation translation) {
-        row(functions, (types, call) -> Typed.of(result), translation);
+        row(functions, always(result), translation);
+    }
+
+    private static void row(String functions, Result result, Translation translation) {
+        row(functions, result, translation, ITSELF);
     }
 
     /** @param functions in upper case, with spaces between them */
-    private static void row(String functions, Result result, Translation translation) {
+    private static void row(String functions, Result result, Translation translation, Outcome outcome) {
         for (String function : functions.split(" ", -1)) {
-            ROWS.put(function, new Signature(result, translation));
+            ROWS.put(function, new Signature(result, translation, outcome));
         }
+    }
+
+    private static Result always(DataType type) {
+        return (types, call) -> Typed.of(type);
     }
 
     private static Translation renamed(String function) {

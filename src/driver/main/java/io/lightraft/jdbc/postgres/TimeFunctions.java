@@ -4,6 +4,7 @@ import io.lightraft.jdbc.postgres.DataType.Kind;
 import io.lightraft.jdbc.syntax.Expression.Binary;
 import io.lightraft.jdbc.syntax.Expression.Literal;
 import io.lightraft.jdbc.syntax.Fragment;
+import io.lightraft.jdbc.text.Sent;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
@@ -65,6 +66,14 @@ final class TimeFunctions {
 
     static void extract(Invocation call) throws SQLException {
         call.replace(field(call));
+    }
+
+    /** The epoch of a timestamp is a float. */
+    static Sent sentExtract(Invocation call) throws SQLException {
+        boolean isEpoch =
+                call.argument(0) instanceof Literal field && field.value().equalsIgnoreCase("epoch");
+        return Sent.decimalIf(
+                !isEpoch || call.expressions().types.of(call.argument(1)).is(Kind.INTERVAL));
     }
 
     static void datePart(Invocation call) throws SQLException {

@@ -116,6 +116,14 @@ public final class Rewriter {
         }
     }
 
+    /** Whether a node has been replaced as a whole, so that those within it can't be changed any more. */
+    public boolean hasLostChildren(Syntax node) {
+        Replacement replacement = replacements.get(node.span().start());
+        return replacement != null
+                && replacement.end == node.span().end()
+                && !node.children().isEmpty();
+    }
+
     public void wrap(Syntax node, String before, String after) throws SQLException {
         replace(node, before + sql(node) + after);
     }

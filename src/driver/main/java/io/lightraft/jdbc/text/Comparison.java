@@ -7,9 +7,9 @@ import io.lightraft.jdbc.syntax.Expression.Call;
 import io.lightraft.jdbc.syntax.Expression.Case;
 import io.lightraft.jdbc.syntax.Expression.In;
 import io.lightraft.jdbc.syntax.Expression.Literal;
-import io.lightraft.jdbc.syntax.Expression.Reference;
 import io.lightraft.jdbc.syntax.Expression.Row;
 import io.lightraft.jdbc.syntax.Expression.Subquery;
+import io.lightraft.jdbc.syntax.Span;
 import io.lightraft.jdbc.syntax.Syntax;
 import java.util.List;
 import java.util.Optional;
@@ -20,10 +20,10 @@ import java.util.Optional;
  * @param operator one of {@code = < <= > >=}
  * @param isNegated whether it says NOT, DISTINCT or {@code <>}
  */
-record Comparison(
+public record Comparison(
         Form form, Expression whole, Expression left, String operator, boolean isNegated, List<Expression> others) {
 
-    enum Form {
+    public enum Form {
         OPERATOR,
         IS,
         BETWEEN,
@@ -34,7 +34,7 @@ record Comparison(
         CASE
     }
 
-    static Optional<Comparison> of(Syntax node) {
+    public static Optional<Comparison> of(Syntax node) {
         if (node instanceof Binary binary && binary.isComparison()) {
             boolean isNegated =
                     binary.operator().equals("<>") || binary.operator().equals("IS NOT");
@@ -74,9 +74,19 @@ record Comparison(
         return form != Form.BETWEEN && operator.equals("=");
     }
 
-    boolean isOfColumnWithLiterals() {
-        return left instanceof Reference
-                && others.stream().allMatch(other -> other.isLiteral(Literal.Kind.TEXT))
+    /** Returns the place of the list, with its parentheses, or with its ANY. */
+    Span list() {
+        return whole instanceof In in
+                ? in.set().span()
+                : ((Binary) whole).right().span();
+    }
+
+    boolean isOfColumnWithLiterals(ValueSources sources) {
+        return sources.isName(left)
+                && others.stream()
+                        .allMatch(other -> sources.sentAs(other)
+                                .filter(sent -> sent.isLiteral(Literal.Kind.TEXT))
+                                .isPresent())
                 && (form == Form.OPERATOR || form == Form.BETWEEN || form == Form.IN_LIST);
     }
 }

@@ -9,6 +9,7 @@ import io.lightraft.jdbc.syntax.Expression.Literal;
 import io.lightraft.jdbc.syntax.Expression.Parameter;
 import io.lightraft.jdbc.syntax.Expression.Reference;
 import io.lightraft.jdbc.syntax.Names;
+import io.lightraft.jdbc.syntax.Rewriter;
 import io.lightraft.jdbc.syntax.Span;
 import io.lightraft.jdbc.syntax.Syntax;
 import io.lightraft.jdbc.syntax.Syntax.Item;
@@ -76,7 +77,7 @@ public final class Comparisons {
 
     private Comparisons(SyntaxTree tree, Map<Span, Spellings> spellings) {
         this.spellings = spellings;
-        edits = new Edits(tree, new Names(tree, table -> List.of()));
+        edits = new Edits(tree, new Rewriter(tree, new Names(tree, table -> List.of())));
     }
 
     /** Returns the SQL for parameters of these kinds. */
@@ -118,7 +119,12 @@ public final class Comparisons {
                 comparisons.useNumbers(in.value());
             }
         }
-        return comparisons.edits.apply();
+        return comparisons.edits.print(new DialectRules() {
+            @Override
+            public void write(Syntax node) throws SQLException {
+                QueryColumns.keepLabels(node, tree, comparisons.edits.out);
+            }
+        });
     }
 
     /** Returns the values that a node puts in order. */

@@ -29,7 +29,6 @@ final class Constants {
     /** @param given the index of the program's parameter */
     private record Use(int given, ValueTarget target) {}
 
-    private final SyntaxTree tree;
     private final ValueSources sources;
     private final IndexedExpressions indexed;
     private final Edits edits;
@@ -54,7 +53,6 @@ final class Constants {
             Edits edits,
             TableColumn.Catalog catalog,
             DateTimes dateTimes) {
-        this.tree = tree;
         this.sources = sources;
         this.indexed = indexed;
         this.edits = edits;
@@ -65,7 +63,11 @@ final class Constants {
             uses.add(new Use(given, ValueTarget.NONE));
         }
         for (Call call : tree.all(Call.class)) {
-            call.arguments().stream().filter(Literal.class::isInstance).forEach(text -> calls.put(text.span(), call));
+            call.arguments().stream()
+                    .filter(value -> sources.sentAs(value)
+                            .filter(Literal.class::isInstance)
+                            .isPresent())
+                    .forEach(text -> calls.put(text.span(), call));
         }
     }
 
@@ -78,11 +80,11 @@ final class Constants {
                             : number(new Use(parameter.number() - 1, target)));
         } else if (!constant.isLiteral(Literal.Kind.TEXT)
                 && !target.column().type().isDecimal()) {
-            return tree.source(constant);
+            return ((Literal) constant).value();
         }
         String written = ((Literal) constant).value();
         Object value = target.convert(written, dateTimes, catalog);
-        return written.equals(value) ? tree.source(constant) : SqlNames.literal(value);
+        return written.equals(value) && !constant.isLiteral(Literal.Kind.TEXT) ? written : SqlNames.literal(value);
     }
 
     private int number(Use use) {
@@ -95,7 +97,10 @@ final class Constants {
     /** Converts a constant where it stands, unless an earlier use has. */
     void convert(Expression constant, ValueTarget target) throws SQLException {
         if (settled.add(constant.span()) && !isInIndexedCall(constant, target)) {
-            edits.replace(constant, sql(constant, target));
+            String converted = sql(constant, target);
+            if (!converted.equals(sql(constant, ValueTarget.NONE))) {
+                edits.replaceConstant(constant, converted);
+            }
         }
     }
 

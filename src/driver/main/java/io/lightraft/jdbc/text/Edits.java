@@ -2,19 +2,21 @@ package io.lightraft.jdbc.text;
 
 import io.lightraft.jdbc.syntax.Conversion;
 import io.lightraft.jdbc.syntax.Expression;
-import io.lightraft.jdbc.syntax.Names;
 import io.lightraft.jdbc.syntax.Rewriter;
+import io.lightraft.jdbc.syntax.Span;
 import io.lightraft.jdbc.syntax.Syntax;
 import io.lightraft.jdbc.syntax.Syntax.Query;
 import io.lightraft.jdbc.syntax.SyntaxTree;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
- * Changes to nodes that may contain each other. They are applied from the inside out, so each sees the output of those
- * within it. A node is converted after its own changes.
+ * Prints a statement in one walk from the inside out, so that each change sees the output of those within its node. A
+ * node gets the rule of its dialect, its own edits, its implicit cast, and then the form of its column.
  */
 final class Edits {
 
@@ -25,14 +27,17 @@ final class Edits {
     final Rewriter out;
     private final SyntaxTree tree;
     private final IdentityHashMap<Syntax, List<Edit>> edits = new IdentityHashMap<>();
+    private final IdentityHashMap<Syntax, List<Edit>> conversions = new IdentityHashMap<>();
 
-    private final IdentityHashMap<Syntax, Conversion> conversions = new IdentityHashMap<>();
+    /** By place, because a literal that a cast results in is no node of the tree. */
+    private final Map<Span, String> constants = new HashMap<>();
 
-    Edits(SyntaxTree tree, Names names) {
+    Edits(SyntaxTree tree, Rewriter out) {
         this.tree = tree;
-        out = new Rewriter(tree, names);
+        this.out = out;
     }
 
+    /** Changes a node, unless the dialect has replaced it as a whole. */
     void add(Syntax node, Edit edit) {
         edits.computeIfAbsent(node, unused -> new ArrayList<>()).add(edit);
     }
@@ -41,25 +46,45 @@ final class Edits {
         add(node, () -> out.replace(node, sql));
     }
 
+    void replaceConstant(Expression constant, String sql) {
+        constants.put(constant.span(), sql);
+    }
+
+    /** Converts an operand of a node, when the dialect has done what that node needs. */
+    void convertOperand(Expression whole, Expression operand, Conversion conversion) {
+        add(whole, () -> out.convert(operand, conversion));
+    }
+
     void convert(Expression value, Conversion conversion) {
-        conversions.merge(value, conversion, Conversion::then);
+        conversions.computeIfAbsent(value, unused -> new ArrayList<>()).add(() -> out.convert(value, conversion));
     }
 
     void convertColumns(Query query, List<Conversion> columns) {
-        add(query, () -> QueryColumns.convert(query, columns, out));
+        conversions
+                .computeIfAbsent(query, unused -> new ArrayList<>())
+                .add(() -> QueryColumns.convert(query, columns, out));
     }
 
     /** Returns the changed text. */
-    String apply() throws SQLException {
+    String print(DialectRules rules) throws SQLException {
         for (Syntax node : tree.nodes()) {
-            QueryColumns.keepLabels(node, tree, out);
-            for (Edit edit : edits.getOrDefault(node, List.of())) {
-                edit.apply();
+            rules.write(node);
+            if (edits.containsKey(node) && !out.hasLostChildren(node)) {
+                apply(edits, node);
             }
-            if (node instanceof Expression value) {
-                out.convert(value, conversions.getOrDefault(node, Conversion.NONE));
+            rules.cast(node);
+            String constant = node instanceof Expression ? constants.get(node.span()) : null;
+            if (constant != null) {
+                out.replace(node, constant);
             }
+            apply(conversions, node);
         }
         return out.sql();
+    }
+
+    private static void apply(IdentityHashMap<Syntax, List<Edit>> edits, Syntax node) throws SQLException {
+        for (Edit edit : edits.getOrDefault(node, List.of())) {
+            edit.apply();
+        }
     }
 }

@@ -12,9 +12,13 @@ import io.lightraft.jdbc.syntax.Syntax;
 import io.lightraft.jdbc.syntax.Syntax.Definition;
 import io.lightraft.jdbc.syntax.SyntaxTree;
 import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -24,19 +28,33 @@ import java.util.Set;
 public final class IndexedExpressions {
 
     private final TableColumn.Catalog catalog;
+    private final DialectRules rules;
 
     /** The shapes of all expressions within the indexes, by table. */
     private final Map<String, Set<String>> indexes = new HashMap<>();
 
-    public IndexedExpressions(TableColumn.Catalog catalog) {
+    /** @param rules those by which the statement's expressions are printed */
+    public IndexedExpressions(TableColumn.Catalog catalog, DialectRules rules) {
         this.catalog = catalog;
+        this.rules = rules;
     }
 
     /** Whether an index of a table has the expression. */
     public boolean contains(String table, Syntax expression) throws SQLException {
-        if (table.isEmpty()) {
-            return false;
-        }
+        return hasAny(table) && shapesOf(table).contains(shape(expression));
+    }
+
+    /** Like {@link #contains}, for an expression that has been printed. */
+    boolean containsPrinted(String table, String sql) throws SQLException {
+        Optional<SyntaxTree> tree = hasAny(table) ? SyntaxTree.parseDefinition(sql, Dialect.SQLITE) : Optional.empty();
+        return tree.isPresent() && contains(table, tree.get().root());
+    }
+
+    private boolean hasAny(String table) throws SQLException {
+        return !table.isEmpty() && !shapesOf(table).isEmpty();
+    }
+
+    private Set<String> shapesOf(String table) throws SQLException {
         Set<String> shapes = indexes.get(table);
         if (shapes == null) {
             shapes = new HashSet<>();
@@ -45,13 +63,13 @@ public final class IndexedExpressions {
                     SyntaxTree.parse(definition, Dialect.SQLITE).stream()
                             .flatMap(index -> index.all(Expression.class).stream())
                             .filter(part -> !(part instanceof Reference))
-                            .map(IndexedExpressions::shape)
+                            .map(this::shape)
                             .forEach(shapes::add);
                 }
             }
             indexes.put(table, shapes);
         }
-        return !shapes.isEmpty() && shapes.contains(shape(expression));
+        return shapes;
     }
 
     static boolean isIndex(String definition) {
@@ -59,9 +77,15 @@ public final class IndexedExpressions {
     }
 
     /** Leaves out what doesn't matter to SQLite: spaces, parentheses, qualifiers, and the quotes and case of names. */
-    private static String shape(Syntax expression) {
+    private String shape(Syntax expression) {
         StringBuilder shape = new StringBuilder();
-        for (Syntax node : expression.insideOut(any -> true)) {
+        Deque<Syntax> waiting = new ArrayDeque<>(List.of(expression));
+        while (!waiting.isEmpty()) {
+            Syntax node = waiting.pop();
+            if (node instanceof Expression value && rules.sent(value) instanceof Sent.As sent) {
+                node = sent.value();
+            }
+            node.children().forEach(waiting::push);
             if (!(node instanceof Row || node instanceof Definition)) {
                 shape.append(word(node))
                         .append(' ')

@@ -21,9 +21,13 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** Converts the columns of a query outside it, so that its conditions, order and DISTINCT see them as they were. */
 public final class QueryColumns {
+
+    /** Without WHERE, SQLite would take an upsert's ON for that of a join. */
+    private static final String TAIL = " SELECT * FROM new_rows_) WHERE 1";
 
     private QueryColumns() {}
 
@@ -32,12 +36,19 @@ public final class QueryColumns {
      * merges it into the query around it, and computes a column again for each use of its name.
      */
     public static void fixRandomValues(Syntax node, Rewriter out) throws SQLException {
-        Query query = namedQuery(node)
-                .filter(named -> named.page().isEmpty() && selectsRandom(named))
-                .orElse(null);
-        if (query != null && query.limit().isEmpty()) {
+        Optional<Query> query = namedQuery(node);
+        if (query.isPresent()) {
+            fixRandomValuesOf(query.get(), out);
+        }
+    }
+
+    /** Like {@link #fixRandomValues}, for a query that gets a name only when it is printed. */
+    public static void fixRandomValuesOf(Query query, Rewriter out) throws SQLException {
+        if (query.page().isPresent() || !selectsRandom(query)) {
+            return;
+        } else if (query.limit().isEmpty()) {
             out.wrap(query, "", " LIMIT -1 OFFSET 0");
-        } else if (query != null && query.limit().size() == 1) {
+        } else if (query.limit().size() == 1) {
             out.wrap(query.limit().get(0), "", " OFFSET 0");
         }
     }
@@ -66,7 +77,7 @@ public final class QueryColumns {
                 : !(value.bare() instanceof Reference || value instanceof Star);
     }
 
-    static Optional<Query> namedQuery(Syntax node) {
+    private static Optional<Query> namedQuery(Syntax node) {
         if (node instanceof Derived derived && derived.rows() instanceof Subquery rows) {
             return Optional.of(rows.query());
         } else if (node instanceof Create view && view.kind() == Create.Kind.VIEW) {
@@ -85,6 +96,27 @@ public final class QueryColumns {
 
     /** Leaves the query as it is if no conversion changes anything. */
     public static void convert(Query query, List<Conversion> conversions, Rewriter out) throws SQLException {
+        Optional<String> head = head(
+                conversions,
+                () -> out.hasLostChildren(query)
+                        || Rewriter.isVolatile(query)
+                        || !query.all(Subquery.class).isEmpty());
+        if (head.isPresent()) {
+            out.wrap(query, head.get() + "(", ")" + TAIL);
+        }
+    }
+
+    /** Like {@link #convert}, for a subquery that a dialect has printed in the place of an expression. */
+    static Conversion ofRows(List<Conversion> conversions) {
+        return rows -> head(
+                        conversions,
+                        () -> rows.traits().isVolatile() || rows.traits().hasQuery())
+                .map(head -> rows.map(sql -> "(" + head + sql + TAIL + ")"))
+                .orElse(rows);
+    }
+
+    /** @param runsOnce whether SQLite must not compute a column again for each use of its name */
+    private static Optional<String> head(List<Conversion> conversions, BooleanSupplier runsOnce) throws SQLException {
         List<String> names = new ArrayList<>();
         List<String> values = new ArrayList<>();
         for (Conversion conversion : conversions) {
@@ -92,16 +124,12 @@ public final class QueryColumns {
             names.add(name);
             values.add(conversion.of(Fragment.plain(name)).sql());
         }
-        if (!values.equals(names)) {
-            // SQLite would otherwise compute a column again for each use of its name.
-            String once =
-                    Rewriter.isVolatile(query) || !query.all(Subquery.class).isEmpty() ? "MATERIALIZED " : "";
-            // Without WHERE, SQLite would take an upsert's ON for that of a join.
-            out.wrap(
-                    query,
-                    "SELECT %s FROM (WITH new_rows_(%s) AS %s("
-                            .formatted(String.join(", ", values), String.join(", ", names), once),
-                    ") SELECT * FROM new_rows_) WHERE 1");
-        }
+        return values.equals(names)
+                ? Optional.empty()
+                : Optional.of("SELECT %s FROM (WITH new_rows_(%s) AS %s"
+                        .formatted(
+                                String.join(", ", values),
+                                String.join(", ", names),
+                                runsOnce.getAsBoolean() ? "MATERIALIZED " : ""));
     }
 }

@@ -1,7 +1,6 @@
 package io.lightraft.jdbc.text;
 
 import io.lightraft.jdbc.syntax.Expression.Literal;
-import io.lightraft.jdbc.syntax.Expression.Reference;
 import io.lightraft.jdbc.syntax.Fragment;
 import io.lightraft.jdbc.syntax.Rewriter;
 import io.lightraft.jdbc.value.DeclaredType;
@@ -67,8 +66,8 @@ final class Relations {
         if (type.isEmpty() || (isEquality && left.hasOneSpelling(type.get()) && right.hasOneSpelling(type.get()))) {
             return new Relation(true, operator -> sql(left) + " " + operator + " " + sql(right));
         }
-        boolean mayIndexLeft = left.value() instanceof Reference && isStored(left);
-        boolean mayIndexRight = right.value() instanceof Reference && isStored(right);
+        boolean mayIndexLeft = left.isName() && isStored(left);
+        boolean mayIndexRight = right.isName() && isStored(right);
         return new Relation(false, operator -> {
             if (!mayIndexRight) {
                 return withExpression(left, operator, right, type.get());
@@ -159,11 +158,11 @@ final class Relations {
 
     /** Returns the spellings in which the other side may hold a constant. */
     Spellings spellings(Side constant, Side other, Optional<TableColumn> shared) throws SQLException {
-        ParameterKind kind = sources.kindOf(constant.value());
+        ParameterKind kind = sources.kindOf(constant.constant());
         boolean takesType = other.sources().stream().allMatch(ValueSources.Constant.class::isInstance);
         Optional<TableColumn> known = takesType ? shared : other.column();
         if (known.isEmpty()) {
-            String given = constants.sql(constant.value(), ValueTarget.NONE);
+            String given = constants.sql(constant.constant(), ValueTarget.NONE);
             return new Spellings(given, given, Optional.empty(), List.of(given));
         }
         TableColumn column = isUntypedTime(constant, known.get())
@@ -185,7 +184,7 @@ final class Relations {
                 all.add(millis.get());
             }
         }
-        if (constant.value() instanceof Literal text
+        if (constant.constant() instanceof Literal text
                 && new ValueTarget(column, ValueUse.COMPARED).kindOf(text.value()) == Comparisons.Kind.UUID) {
             all.add("unhex(" + stored + ", '-')");
         }
@@ -195,7 +194,7 @@ final class Relations {
     /** CREATE TABLE AS gives no type to what it computes, so only the literal tells that it may be a timestamp. */
     private static boolean isUntypedTime(Side constant, TableColumn column) {
         return column.type().name().isEmpty()
-                && constant.value() instanceof Literal text
+                && constant.constant() instanceof Literal text
                 && SQLITE_TIMESTAMP.matcher(text.value()).matches();
     }
 
@@ -211,12 +210,12 @@ final class Relations {
     }
 
     private String sql(Side constant, TableColumn column, Spelling spelling) throws SQLException {
-        return constants.sql(constant.value(), new ValueTarget(column, ValueUse.COMPARED, spelling));
+        return constants.sql(constant.constant(), new ValueTarget(column, ValueUse.COMPARED, spelling));
     }
 
     /** An item of a list may be any expression, and must not come apart beside an operator. */
     String sql(Side side) throws SQLException {
-        return side.value().isAtomic() ? out.sql(side.value()) : "(" + out.sql(side.value()) + ")";
+        return side.isAtomic() ? out.sql(side.value()) : "(" + out.sql(side.value()) + ")";
     }
 
     private static boolean needsFirst(String operator) {

@@ -1,7 +1,8 @@
 package io.lightraft.jdbc.text;
 
 import io.lightraft.jdbc.syntax.Conversion;
-import io.lightraft.jdbc.text.ValueSources.Computed;
+import io.lightraft.jdbc.syntax.Expression;
+import io.lightraft.jdbc.text.Sent.Computed;
 import io.lightraft.jdbc.text.ValueSources.Constant;
 import io.lightraft.jdbc.text.ValueSources.FromColumn;
 import io.lightraft.jdbc.text.ValueSources.Source;
@@ -9,6 +10,7 @@ import io.lightraft.jdbc.value.DeclaredType;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Gives what a statement stores the form of its column: constants in Java, and all else in SQL. */
@@ -30,8 +32,9 @@ final class StoredValues {
     /** Call this first, so that the column has the say over a constant that it may get. */
     void convertConstants(Writes writes) throws SQLException {
         for (Writes.StoredValue stored : writes.values) {
-            if (ValueSources.isConstant(stored.value())) {
-                constants.convert(stored.value(), new ValueTarget(stored.column(), ValueUse.STORED));
+            Optional<Expression> constant = sources.constant(stored.value());
+            if (constant.isPresent()) {
+                constants.convert(constant.get(), new ValueTarget(stored.column(), ValueUse.STORED));
             } else {
                 Conversion conversion = conversion(sources.of(stored.value()), stored.column());
                 results.add(() -> edits.convert(stored.value(), conversion));

@@ -1,16 +1,13 @@
 package io.lightraft.jdbc.text;
 
 import io.lightraft.jdbc.syntax.Conversion;
-import io.lightraft.jdbc.syntax.Dialect;
 import io.lightraft.jdbc.syntax.Expression;
 import io.lightraft.jdbc.syntax.Expression.Call;
 import io.lightraft.jdbc.syntax.Expression.Case;
-import io.lightraft.jdbc.syntax.Expression.In;
 import io.lightraft.jdbc.syntax.Expression.Literal;
 import io.lightraft.jdbc.syntax.Expression.Subquery;
 import io.lightraft.jdbc.syntax.Syntax;
 import io.lightraft.jdbc.syntax.Syntax.Query;
-import io.lightraft.jdbc.syntax.SyntaxTree;
 import io.lightraft.jdbc.text.Comparison.Form;
 import io.lightraft.jdbc.text.Relations.Relation;
 import io.lightraft.jdbc.text.ValueSources.Constant;
@@ -26,6 +23,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Rewrites the comparisons of a statement for the declared types. Each is taken apart into pairs of values, whose
@@ -59,10 +57,10 @@ final class TypedComparisons {
         // No type changes these. They need no schema, so a lookup by a number costs a node nothing.
         if (comparison.others().stream().allMatch(this::hasOneForm)) {
             if (hasText(comparison.left())) { // it may stand in for a boolean, as in coalesce(paid, 'true') = 1
-                Side side = new Side(comparison.left(), sources.of(comparison.left()));
+                Side side = sources.side(comparison.left());
                 Optional<TableColumn> truth =
                         side.column().filter(column -> column.type().isBoolean());
-                edits.convert(side.value(), convertConstants(side, truth));
+                edits.convertOperand(comparison.whole(), side.value(), convertConstants(side, truth));
             }
             return;
         }
@@ -79,31 +77,37 @@ final class TypedComparisons {
             sourcesAt(0, left, others).stream()
                     .filter(Constant.class::isInstance)
                     .forEach(constant -> constants.keep(((Constant) constant).value()));
-            if (namesIndex && comparison.isOfColumnWithLiterals() && !indexed.contains(table, comparison.whole())) {
+            if (namesIndex
+                    && comparison.isOfColumnWithLiterals(sources)
+                    && !indexed.contains(table, comparison.whole())) {
                 repeatRewrittenIndex(
                         comparison, table, joined(comparison, left, others, pairs(comparison, left, others)));
             }
         } else if (hasPairs(comparison, left)) {
-            rewritePairs(comparison, left, others);
+            rewritePairs(comparison, left, others, table);
         } else {
             rewritePositions(comparison, left, others);
         }
     }
 
     private boolean hasOneForm(Expression value) {
-        return ValueSources.isConstant(value) ? sources.kindOf(value) == ParameterKind.OTHER : value instanceof Literal;
+        return sources.sentAs(value)
+                .filter(sent -> ValueSources.isConstant(sent)
+                        ? sources.kindOf(sent) == ParameterKind.OTHER
+                        : sent instanceof Literal)
+                .isPresent();
     }
 
     /** Leaves out inner comparisons, which convert their own. */
     private boolean hasText(Expression value) {
         return value.insideOut(node -> Comparison.of(node).isEmpty()).stream()
-                .anyMatch(node -> node instanceof Expression constant
-                        && ValueSources.isConstant(constant)
-                        && sources.kindOf(constant).isText());
+                .anyMatch(
+                        node -> node instanceof Expression inner && text(inner).isPresent());
     }
 
-    private static boolean isQuery(Expression value) {
-        return value.bare() instanceof Subquery;
+    private Optional<Expression> text(Expression value) {
+        return sources.constant(value)
+                .filter(constant -> sources.kindOf(constant).isText());
     }
 
     /** Whether each value has SQL of its own, and those that are in several pairs can be repeated. */
@@ -120,7 +124,8 @@ final class TypedComparisons {
         for (Expression value : repeated) {
             // A row has each of its values at most three times, and a name in it may have an index.
             boolean mayRepeat = isRow
-                    ? !isQuery(value) && !edits.out.traits(value).isVolatile()
+                    ? sources.subquery(value).isEmpty()
+                            && !edits.out.traits(value).isVolatile()
                     : edits.out.fragment(value).isRepeatable();
             if (!mayRepeat) {
                 return false;
@@ -138,11 +143,11 @@ final class TypedComparisons {
             return false;
         }
         for (Expression other : comparison.others()) {
-            if (ValueSources.isConstant(other)) {
-                String stored = relations
-                        .spellings(new Side(other, sources.of(other)), left, Optional.empty())
-                        .last();
-                if (!stored.equals(constants.sql(other, ValueTarget.NONE))) {
+            Side side = sources.side(other);
+            if (side.isConstant()) {
+                String stored =
+                        relations.spellings(side, left, Optional.empty()).last();
+                if (!stored.equals(constants.sql(side.constant(), ValueTarget.NONE))) {
                     return false;
                 }
             }
@@ -152,25 +157,31 @@ final class TypedComparisons {
 
     /** An index that was created with the option has the rewritten comparison. */
     private void repeatRewrittenIndex(Comparison comparison, String table, String rewritten) throws SQLException {
-        Optional<SyntaxTree> tree = SyntaxTree.parseDefinition(rewritten, Dialect.SQLITE);
-        if (tree.isPresent() && indexed.contains(table, tree.get().root())) {
+        if (indexed.containsPrinted(table, rewritten)) {
             edits.replace(comparison.whole(), rewritten);
         }
     }
 
-    private void rewritePairs(Comparison comparison, List<Side> left, List<List<Side>> others) throws SQLException {
+    private void rewritePairs(Comparison comparison, List<Side> left, List<List<Side>> others, String table)
+            throws SQLException {
         for (int i = 0; i < left.size(); i++) {
             List<Side> position = at(i, left, others);
             for (int row = 0; row < position.size(); row++) {
-                edits.convert(position.get(row).value(), conversion(row, position));
+                edits.convertOperand(comparison.whole(), position.get(row).value(), conversion(row, position));
             }
         }
         List<List<Relation>> pairs = pairs(comparison, left, others);
         if (pairs.stream().flatMap(List::stream).allMatch(Relation::isPlain) && !hasSeveralTypes(left, others)) {
             return;
         }
+        // The tree doesn't show the SQL of a side that the dialect computes.
+        boolean isComputed = Stream.concat(Stream.of(left), others.stream())
+                .flatMap(List::stream)
+                .anyMatch(side -> side.sent() instanceof Sent.Computed);
         edits.add(comparison.whole(), () -> {
-            if (comparison.form() != Form.CASE) {
+            if (isComputed && indexed.containsPrinted(table, edits.out.sql(comparison.whole()))) {
+                return;
+            } else if (comparison.form() != Form.CASE) {
                 edits.out.replace(comparison.whole(), joined(comparison, left, others, pairs));
                 return;
             }
@@ -294,31 +305,35 @@ final class TypedComparisons {
                         .add(needsPadding ? exchange.then(value -> TimeSql.longest(value, type.get())) : exchange);
             }
             if (isListOfTimes) {
-                spellInSql((In) comparison.whole(), type.get());
+                spellInSql(comparison, type.get());
             }
         }
         for (int row = 0; row < rows.size(); row++) {
             Expression value =
                     row == 0 ? comparison.left() : comparison.others().get(row - 1);
             List<Conversion> ofRow = conversions.get(row);
-            if (value.bare() instanceof Subquery subquery) {
-                edits.convertColumns(subquery.query(), ofRow);
+            Optional<Subquery> subquery = sources.subquery(value);
+            if (subquery.isPresent()) {
+                edits.convertColumns(subquery.get().query(), ofRow);
+            } else if (row > 0 && comparison.form() == Form.IN_QUERY) {
+                edits.convertOperand(comparison.whole(), value, QueryColumns.ofRows(ofRow));
             } else {
                 for (int i = 0; i < ofRow.size(); i++) {
-                    edits.convert(rows.get(row).get(i).value(), ofRow.get(i));
+                    edits.convertOperand(
+                            comparison.whole(), rows.get(row).get(i).value(), ofRow.get(i));
                 }
             }
         }
     }
 
     /** Lets SQLite list the spellings of the times in a list. The value that is looked up keeps its index. */
-    private void spellInSql(In lookup, DeclaredType type) {
-        edits.add(lookup.set(), () -> {
+    private void spellInSql(Comparison lookup, DeclaredType type) {
+        edits.add(lookup.whole(), () -> {
             StringJoiner times = new StringJoiner("), (", "(SELECT column1 AS value_ FROM (VALUES (", ")))");
-            for (Syntax time : lookup.set().children()) {
+            for (Expression time : lookup.others()) {
                 times.add(edits.out.sql(time));
             }
-            edits.out.replace(lookup.set(), TimeSql.all(times.toString(), type));
+            edits.out.replace(lookup.list(), TimeSql.all(times.toString(), type));
         });
     }
 
@@ -350,7 +365,7 @@ final class TypedComparisons {
         }
         ValueTarget target = new ValueTarget(column.get(), ValueUse.COMPARED);
         if (side.isConstant()) {
-            constants.convert(side.value(), target);
+            constants.convert(side.constant(), target);
             return Conversion.NONE;
         }
         return constants.convertAll(side.sources(), target);
@@ -389,11 +404,13 @@ final class TypedComparisons {
     void convertAlternatives(List<Syntax> insideOut) throws SQLException {
         int lastText = -1; // only what has such a text needs the schema
         for (Syntax node : insideOut) {
-            if (node instanceof Expression value && ValueSources.isConstant(value)) {
-                boolean isOpen = sources.kindOf(value).isText() && !constants.isSettled(value);
+            if (node instanceof Expression value && sources.constant(value).isPresent()) {
+                boolean isOpen = text(value)
+                        .filter(constant -> !constants.isSettled(constant))
+                        .isPresent();
                 lastText = isOpen ? value.span().start() : lastText;
             } else if (lastText >= node.span().start() && (node instanceof Case || node instanceof Call)) {
-                convertAmong(node, sources.of((Expression) node));
+                convertAmong(node, sources.ofOwn((Expression) node));
             } else if (lastText >= node.span().start()
                     && node instanceof Query query
                     && query.arms().size() > 1) {

@@ -2,9 +2,8 @@ package io.lightraft.jdbc.text;
 
 import io.lightraft.jdbc.syntax.Dialect;
 import io.lightraft.jdbc.syntax.Expression;
-import io.lightraft.jdbc.syntax.Expression.Binary;
-import io.lightraft.jdbc.syntax.Expression.Cast;
-import io.lightraft.jdbc.syntax.Expression.Literal;
+import io.lightraft.jdbc.syntax.Names;
+import io.lightraft.jdbc.syntax.Rewriter;
 import io.lightraft.jdbc.syntax.Syntax;
 import io.lightraft.jdbc.syntax.Syntax.Create;
 import io.lightraft.jdbc.syntax.SyntaxTree;
@@ -12,7 +11,6 @@ import io.lightraft.jdbc.text.ValueSources.Constant;
 import io.lightraft.jdbc.text.ValueSources.FromColumn;
 import io.lightraft.jdbc.text.ValueSources.Source;
 import io.lightraft.jdbc.value.DateTimes;
-import io.lightraft.jdbc.value.DeclaredType;
 import java.sql.SQLException;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -59,7 +57,7 @@ public record TypedSql(ParsedSql sql, List<Parameter> parameters) {
         Optional<SyntaxTree> tree = sql.tree(Dialect.SQLITE);
         Map<Integer, Parameter> parameters = new TreeMap<>();
         if (tree.isPresent()) {
-            firstTargets(tree.get(), catalog).forEach((value, target) -> {
+            firstTargets(tree.get(), catalog.names(tree.get()), catalog).forEach((value, target) -> {
                 if (value instanceof Expression.Parameter parameter) {
                     int index = parameter.number() - 1;
                     parameters.putIfAbsent(index, new Parameter(index, index, target));
@@ -70,12 +68,12 @@ public record TypedSql(ParsedSql sql, List<Parameter> parameters) {
     }
 
     /** Returns the first column that each parameter and literal meets, in the order of the text. */
-    private static Map<Expression, ValueTarget> firstTargets(SyntaxTree tree, TableColumn.Catalog catalog)
+    static Map<Expression, ValueTarget> firstTargets(SyntaxTree tree, Names names, TableColumn.Catalog catalog)
             throws SQLException {
         Map<Expression, ValueTarget> targets =
                 new TreeMap<>(Comparator.comparingInt(value -> value.span().start()));
         Writes writes = new Writes(tree.root(), catalog);
-        ValueSources sources = new ValueSources(tree, catalog, List.of());
+        ValueSources sources = ValueSources.asWritten(tree, names, catalog);
         for (Writes.StoredValue stored : writes.values) {
             target(sources.of(stored.value()), new ValueTarget(stored.column(), ValueUse.STORED), targets);
         }
@@ -118,97 +116,39 @@ public record TypedSql(ParsedSql sql, List<Parameter> parameters) {
     }
 
     /** Whether a node is in the target of an upsert. */
-    private static boolean namesIndex(SyntaxTree tree, Syntax node) {
+    static boolean namesIndex(SyntaxTree tree, Syntax node) {
         return tree.root() instanceof Syntax.Insert insert
                 && insert.upserts().stream()
                         .flatMap(upsert -> upsert.target().stream())
                         .anyMatch(term -> term.span().contains(node.span()));
     }
 
-    /**
-     * Gives what is stored the form of its column, and makes comparisons independent of spellings. What doesn't parse
-     * stays as it is.
-     */
+    /** Runs the pass over a statement in SQLite's SQL. What doesn't parse stays as it is. */
     public static TypedSql declared(
             ParsedSql sql, List<ParameterKind> kinds, TableColumn.Catalog catalog, DateTimes dateTimes)
             throws SQLException {
-        SyntaxTree tree = parseWithoutCasts(sql, catalog).orElse(null);
+        SyntaxTree tree = sql.tree(Dialect.SQLITE).orElse(null);
         if (tree == null) {
             return unchanged(sql);
         }
-        Writes writes = new Writes(tree.root(), catalog);
-        ValueSources sources = new ValueSources(tree, catalog, kinds);
-        IndexedExpressions indexed = new IndexedExpressions(catalog);
-        Edits edits = new Edits(tree, sources.names);
-        Constants constants = new Constants(tree, sources, indexed, edits, catalog, dateTimes);
-        StoredValues stored = new StoredValues(sources, constants, edits);
-        TypedComparisons compared = new TypedComparisons(sources, constants, indexed, edits, dateTimes.asMillis());
-        // These are created again whenever their table is rebuilt. Other rewritings would grow each time.
-        boolean isRecreated = tree.root() instanceof Create create
+        Names names = catalog.names(tree);
+        Rewriter out = new Rewriter(tree, names);
+        return new Pass(tree, names, out, new SqliteRules(tree, names, catalog, out))
+                .withForms(kinds, catalog, dateTimes);
+    }
+
+    /** Whether it is created again whenever its table is rebuilt. Most rewritings would grow each time. */
+    static boolean isRecreated(SyntaxTree tree) {
+        return tree.root() instanceof Create create
                 && (create.kind() == Create.Kind.INDEX || create.kind() == Create.Kind.TRIGGER);
-        List<Syntax> nodes = tree.nodes();
-        stored.convertConstants(writes);
-        for (int i = nodes.size() - 1; i >= 0; i--) { // an outer comparison has the say over a constant
-            Syntax node = nodes.get(i);
-            Comparison comparison = Comparison.of(node).orElse(null);
-            if (comparison != null && (!isRecreated || comparison.isOfColumnWithLiterals())) {
-                compared.rewrite(comparison, namesIndex(tree, node));
-            } else if (!isRecreated && node instanceof Binary division && dividesDecimal(division, sources)) {
-                edits.add(division, () -> edits.out.replace(division.operatorSpan(), "* 1.0 /"));
-            } else if (!isRecreated && QueryColumns.namedQuery(node).isPresent()) {
-                edits.add(node, () -> QueryColumns.fixRandomValues(node, edits.out));
-            }
-        }
-        if (!isRecreated) {
-            compared.convertAlternatives(nodes);
-        }
-        stored.convertResults();
-        return constants.statement(edits.apply());
-    }
-
-    /** SQLite stores 5.00 as the integer 5, so {@code price / 2} would give 2. A literal such as 2.0 prevents that. */
-    private static boolean dividesDecimal(Binary operation, ValueSources sources) throws SQLException {
-        Expression rest = operation;
-        while (operation.operator().equals("/")) {
-            Binary product = rest instanceof Binary inner && "*/".contains(inner.operator()) ? inner : null;
-            Expression factor = product == null ? rest : product.right();
-            if (product == null || sources.isDecimal(factor)) {
-                return !factor.isLiteral(Literal.Kind.DECIMAL) && sources.isDecimal(factor);
-            }
-            rest = product.left();
-        }
-        return false;
-    }
-
-    /** Removes each cast of a constant to the type of its column. SQLite would cast '2026-03-01' to the number 2026. */
-    private static Optional<SyntaxTree> parseWithoutCasts(ParsedSql sql, TableColumn.Catalog catalog)
-            throws SQLException {
-        Optional<SyntaxTree> tree = sql.tree(Dialect.SQLITE);
-        List<Cast> casts = tree.stream()
-                .flatMap(parsed -> parsed.all(Cast.class).stream())
-                .filter(ValueSources::givesTextForm)
-                .toList();
-        if (casts.isEmpty()) {
-            return tree;
-        }
-        Edits edits = new Edits(tree.get(), catalog.names(tree.get()));
-        Map<Expression, ValueTarget> targets = firstTargets(tree.get(), catalog);
-        for (Cast cast : casts) {
-            if (targets.getOrDefault(cast.value(), ValueTarget.NONE)
-                    .column()
-                    .type()
-                    .hasTextFormOf(DeclaredType.of(cast.type()))) {
-                edits.replace(cast, edits.out.sql(cast.value()));
-            }
-        }
-        return SyntaxTree.parse(edits.apply(), Dialect.SQLITE);
     }
 
     /** Returns the declared scale of what a query selects, unless that is computed or has none. */
     public static OptionalInt scaleOfResult(String query, TableColumn.Catalog catalog) throws SQLException {
         SyntaxTree tree = SyntaxTree.parse(query, Dialect.SQLITE).orElse(null);
-        List<Set<Source>> row =
-                tree == null ? List.of() : new ValueSources(tree, catalog, List.of()).ofQuery(tree.root());
+        List<Set<Source>> row = tree == null
+                ? List.of()
+                : ValueSources.asWritten(tree, catalog.names(tree), catalog).ofQuery(tree.root());
         IntStream.Builder scales = IntStream.builder();
         for (Source source : row.isEmpty() ? ValueSources.COMPUTED : row.get(0)) {
             if (!(source instanceof ValueSources.FromColumn from)

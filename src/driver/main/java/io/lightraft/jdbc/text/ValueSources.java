@@ -18,7 +18,9 @@ import io.lightraft.jdbc.syntax.Nesting;
 import io.lightraft.jdbc.syntax.Span;
 import io.lightraft.jdbc.syntax.Syntax;
 import io.lightraft.jdbc.syntax.Syntax.Item;
+import io.lightraft.jdbc.syntax.Syntax.Query;
 import io.lightraft.jdbc.syntax.SyntaxTree;
+import io.lightraft.jdbc.text.Sent.Computed;
 import io.lightraft.jdbc.value.DeclaredType;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -38,19 +40,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class ValueSources {
 
-    sealed interface Source {}
+    sealed interface Source permits FromColumn, Constant, Computed {}
 
     record FromColumn(TableColumn column) implements Source {}
 
     /** A parameter or a literal. */
     record Constant(Expression value) implements Source {}
 
-    /** @param type what is known of the result; nameless if nothing is */
-    record Computed(DeclaredType type) implements Source {}
+    static final Set<Source> COMPUTED = Set.of(Sent.UNTYPED);
 
-    static final Set<Source> COMPUTED = computed("");
-
-    final Names names;
+    final DialectRules rules;
+    private final Names names;
     private final SyntaxTree tree;
     private final TableColumn.Catalog catalog;
     private final List<ParameterKind> parameters;
@@ -68,11 +68,53 @@ final class ValueSources {
     private @Nullable Set<Source> shared;
 
     /** @param parameters may be empty if their values are not known */
-    ValueSources(SyntaxTree tree, TableColumn.Catalog catalog, List<ParameterKind> parameters) {
+    ValueSources(
+            SyntaxTree tree,
+            Names names,
+            DialectRules rules,
+            TableColumn.Catalog catalog,
+            List<ParameterKind> parameters) {
         this.tree = tree;
         this.catalog = catalog;
         this.parameters = parameters;
-        names = catalog.names(tree);
+        this.names = names;
+        this.rules = rules;
+    }
+
+    /** For a text that is sent or stored as it is. */
+    static ValueSources asWritten(SyntaxTree tree, Names names, TableColumn.Catalog catalog) {
+        return new ValueSources(tree, names, DialectRules.NONE, catalog, List.of());
+    }
+
+    /** Returns the expression that is printed for a value, unless the dialect computes it. */
+    Optional<Expression> sentAs(Expression value) {
+        return rules.sent(value) instanceof Sent.As as ? Optional.of(as.value()) : Optional.empty();
+    }
+
+    /** Like {@link DialectRules#sent}, without any parentheses. */
+    private Sent bare(Expression value) {
+        Sent sent = rules.sent(value);
+        while (sent instanceof Sent.As as
+                && as.value() instanceof Row row
+                && row.items().size() == 1) {
+            sent = rules.sent(row.items().get(0));
+        }
+        return sent;
+    }
+
+    /** Returns the parameter, text or number that a value is sent as. */
+    Optional<Expression> constant(Expression value) {
+        return sentAs(value).filter(ValueSources::isConstant);
+    }
+
+    Optional<Subquery> subquery(Expression value) {
+        return bare(value) instanceof Sent.As as && as.value() instanceof Subquery rows
+                ? Optional.of(rows)
+                : Optional.empty();
+    }
+
+    boolean isName(Expression value) {
+        return sentAs(value).filter(Reference.class::isInstance).isPresent();
     }
 
     /** Whether it is a parameter, a text or a number. */
@@ -94,14 +136,16 @@ final class ValueSources {
         if (sources == null) {
             known.put(value, Set.of()); // for a recursive query
             nesting.descend(1);
-            sources = find(value.bare());
+            Sent sent = bare(value);
+            sources = sent instanceof Sent.As as ? ofOwn(as.value()) : Set.of((Computed) sent);
             nesting.descend(-1);
             known.put(value, sources);
         }
         return sources;
     }
 
-    private Set<Source> find(Expression value) throws SQLException {
+    /** Like {@link #of}, without a cast around the value. */
+    Set<Source> ofOwn(Expression value) throws SQLException {
         if (isConstant(value)) {
             return Set.of(new Constant(value));
         } else if (value.isLiteral(Literal.Kind.NULL)) {
@@ -130,7 +174,7 @@ final class ValueSources {
         return decimalIf(value instanceof Binary operation
                 && operation.isArithmetic()
                 && !operation.operator().equals("%")
-                && (isDecimal(operation.right()) || isDecimal(operation.left())));
+                && (isDecimal(operation.right()) || isDecimal(operation.left()) || rules.keepsFraction(operation)));
     }
 
     private static Set<Source> computed(String type) {
@@ -138,7 +182,7 @@ final class ValueSources {
     }
 
     private static Set<Source> decimalIf(boolean isDecimal) {
-        return isDecimal ? computed("DECIMAL") : COMPUTED;
+        return Set.of(Sent.decimalIf(isDecimal));
     }
 
     private Set<Source> ofAny(List<Expression> choices) throws SQLException {
@@ -154,7 +198,8 @@ final class ValueSources {
         List<Expression> choices = call.choices();
         if (!choices.isEmpty()) {
             Set<Source> sources = ofAny(choices);
-            Expression other = arguments.get(arguments.size() - 1);
+            Expression last = arguments.get(arguments.size() - 1);
+            Expression other = sentAs(last).orElse(last);
             for (Source source : call.function().equals("NULLIF") ? sources : Set.<Source>of()) {
                 if (other instanceof Literal text) {
                     dropped.put(source, text.value());
@@ -200,7 +245,7 @@ final class ValueSources {
             SyntaxTree view = catalog.view(name).orElse(null);
             for (Set<Source> column : view == null
                     ? List.<Set<Source>>of()
-                    : new ValueSources(view, catalog, List.of()).ofQuery(view.root())) {
+                    : asWritten(view, catalog.names(view), catalog).ofQuery(view.root())) {
                 Set<Source> sources = new LinkedHashSet<>(column);
                 if (sources.removeIf(Constant.class::isInstance)) {
                     sources.addAll(COMPUTED); // this statement can't convert them
@@ -215,23 +260,30 @@ final class ValueSources {
     List<Set<Source>> ofQuery(Syntax query) throws SQLException {
         List<Set<Source>> row = new ArrayList<>();
         for (Names.Column column : names.columns(query)) {
-            row.add(of(column));
+            boolean isCast = query instanceof Query rows && rules.castsColumn(rows, row.size());
+            row.add(isCast ? COMPUTED : of(column));
         }
         return row;
     }
 
     /** Returns the values of a row or the columns of a subquery. Any other value is a row of one. */
     List<Side> sides(Expression value) throws SQLException {
-        if (value.bare() instanceof Subquery subquery) {
-            return ofQuery(subquery).stream()
-                    .map(column -> new Side(value, column))
+        Optional<Subquery> rows = subquery(value);
+        if (rows.isPresent()) {
+            return ofQuery(rows.get().query()).stream()
+                    .map(column -> new Side(value, rules.sent(value), column))
                     .toList();
         }
         List<Side> sides = new ArrayList<>();
-        for (Expression item : value.bare() instanceof Row row ? row.items() : List.of(value)) {
-            sides.add(new Side(item, of(item)));
+        for (Expression item :
+                bare(value) instanceof Sent.As as && as.value() instanceof Row row ? row.items() : List.of(value)) {
+            sides.add(side(item));
         }
         return sides;
+    }
+
+    Side side(Expression value) throws SQLException {
+        return new Side(value, rules.sent(value), of(value));
     }
 
     /** Whether a value is a decimal to a database that has the type. SQLite may hold it as an integer. */
@@ -244,7 +296,7 @@ final class ValueSources {
         if (source instanceof FromColumn from) {
             return from.column.type();
         }
-        return source instanceof Constant constant ? kindOf(constant.value).type : ((Computed) source).type;
+        return source instanceof Constant constant ? kindOf(constant.value).type : ((Computed) source).type();
     }
 
     /** Returns the kind of a parameter, or the kind that a literal would have as one. */

@@ -1,0 +1,185 @@
+package io.lightraft.jdbc.postgres;
+
+import io.lightraft.jdbc.postgres.DataType.Kind;
+import io.lightraft.jdbc.syntax.Expression;
+import io.lightraft.jdbc.syntax.Expression.Literal;
+import io.lightraft.jdbc.syntax.Expression.Parameter;
+import io.lightraft.jdbc.syntax.Expression.Reference;
+import io.lightraft.jdbc.syntax.Expression.Subquery;
+import io.lightraft.jdbc.syntax.Fragment;
+import io.lightraft.jdbc.text.SqlNames;
+import io.lightraft.jdbc.text.TimeSql;
+import io.lightraft.jdbc.value.UuidForm;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Finds the casts that give one type to the values that are compared, or among which an expression chooses. */
+final class ImplicitCasts {
+
+    /** The texts that sort among dates and times as PostgreSQL sorts their values. */
+    private static final Pattern SORTS_AS_DATE =
+            Pattern.compile("(\\d{4}(-[-\\d T:.]*)?|\\d\\d(:[\\d:.]*)?|-?infinity)?");
+
+    private final Expressions expressions;
+    private final Types types;
+    private final Casts casts;
+    private final SentValues sent;
+    private final boolean isDefinition;
+
+    ImplicitCasts(Expressions expressions) {
+        this.expressions = expressions;
+        types = expressions.types;
+        casts = expressions.casts;
+        sent = expressions.sent;
+        isDefinition = expressions.isDefinition;
+    }
+
+    /**
+     * Gives literals the type of what they are compared with.
+     *
+     * @param returnsFirst whether the first side is also a result, as in {@code nullif}
+     */
+    void compare(Expression whole, List<Expression> sides, boolean returnsFirst) throws SQLException {
+        // In a statement, the forms of columns settle how they compare with each other and with parameters.
+        boolean isSettled = !isDefinition;
+        for (Expression side : sides) {
+            if (types.of(side).is(Kind.INTERVAL)) {
+                return;
+            }
+            isSettled &= isSimple(side);
+        }
+        if (isSettled && sides.stream().noneMatch(side -> side.isLiteral(Literal.Kind.TEXT))) {
+            return;
+        }
+        DataType type = types.oneOf(sides).type();
+        if (type.isTemporal()) {
+            requireIsoTexts(sides, type);
+        }
+        if (type.is(Kind.BOOLEAN, Kind.ARRAY, Kind.BYTES) || (isDefinition && !type.isNumber())) {
+            castConstantsAndDates(sides, type);
+        } else if (type.isNumber() && (isDefinition || !expressions.context.mayBeIndexed(whole))) {
+            unquoteNumbers(sides);
+        } else if (type.isTemporal() && !isSettled) {
+            compareTimes(sides, type, returnsFirst);
+        }
+    }
+
+    /** SQLite would compare 'today' or '03/01/2026' with a date letter by letter. That is right only for ISO 8601. */
+    private void requireIsoTexts(List<Expression> sides, DataType type) throws SQLException {
+        for (Expression side : sides) {
+            if (side.bare() instanceof Literal text
+                    && text.kind() == Literal.Kind.TEXT
+                    && !SORTS_AS_DATE.matcher(text.value()).matches()
+                    && !casts.spells(text.value(), type)) {
+                throw expressions.refusal(side, "Write dates and times as in ISO 8601, or use now() or current_date.");
+            }
+        }
+    }
+
+    private boolean isSimple(Expression value) throws SQLException {
+        if (value instanceof Reference name) {
+            return !types.isComputedElsewhere(name) || !types.of(name).isTemporal();
+        }
+        return value instanceof Parameter || value instanceof Literal;
+    }
+
+    /** SQLite reads a text as a number only beside a column. Elsewhere it is above every number. */
+    private void unquoteNumbers(List<Expression> values) {
+        for (Expression value : values) {
+            if (value.bare() instanceof Literal text
+                    && text.kind() == Literal.Kind.TEXT
+                    && Casts.isNumber(text.value())) {
+                Literal.Kind kind = text.value().matches(".*[.eE].*") ? Literal.Kind.DECIMAL : Literal.Kind.INTEGER;
+                Literal number = new Literal(value.span(), kind, text.value().strip());
+                sent.replace(value, SentValues.inParentheses(value, number), quoted -> "(" + text.value() + ")");
+            }
+        }
+    }
+
+    private void castConstantsAndDates(List<Expression> sides, DataType type) throws SQLException {
+        for (Expression side : sides) {
+            Value value = sent.unprinted(side);
+            // The form of a column finds a UUID that it holds as 16 bytes.
+            boolean isUuid = !isDefinition
+                    && type.is(Kind.BYTES)
+                    && value.text().filter(UuidForm::isText).isPresent();
+            if ((value.text().isPresent() && !isUuid) || value.type().is(Kind.DATE)) {
+                sent.cast(side, type, given -> casts.convert(given, type));
+            }
+        }
+    }
+
+    /** Makes times comparable of which at least one is computed, and so has no column to give it a form. */
+    private void compareTimes(List<Expression> sides, DataType type, boolean returnsFirst) throws SQLException {
+        Expression first = sides.get(0);
+        boolean meetsOnlyDates = !returnsFirst && sides.size() > 1;
+        for (Expression other : sides.subList(1, sides.size())) {
+            meetsOnlyDates &= types.of(other).is(Kind.DATE);
+        }
+        boolean hasColumn = isSimple(first) && types.of(first).kind() == type.kind();
+        boolean keepsDates = meetsOnlyDates || types.of(first).is(Kind.DATE); // a date may have an index
+        for (Expression side : sides) {
+            if (type.is(Kind.DATE, Kind.TIMESTAMP)) {
+                expressions.context.dependsOnType(side);
+            }
+            Value value = sent.unprinted(side);
+            boolean isText = !hasColumn
+                    && value.text().filter(text -> casts.spells(text, type)).isPresent();
+            if (isText || (!keepsDates && !isSimple(first) && value.type().is(Kind.DATE))) {
+                sent.cast(
+                        side,
+                        type,
+                        given -> keepsDates && type.is(Kind.TIMESTAMP)
+                                ? besideDates(Fragment.plain(casts.convert(given, type)))
+                                        .sql()
+                                : casts.convert(given, type));
+            } else if (keepsDates
+                    && value.type().is(Kind.TIMESTAMP)
+                    && (!isSimple(side) || side instanceof Parameter)) {
+                sent.cast(side, type, given -> besideDates(given.fragment()).sql());
+            }
+        }
+    }
+
+    /** Makes midnight only a date. The {@code ||} is what stored views have, and keeps a column's form off a constant in one. */
+    private static Fragment besideDates(Fragment timestamp) throws SQLException {
+        return TimeSql.shortest(timestamp, DataType.TIMESTAMP.size()).map(sql -> "(" + sql + " || '')");
+    }
+
+    /** Makes the two sides of {@code IN (SELECT …)} comparable. */
+    void lookUp(Expression value, Subquery rows) throws SQLException {
+        DataType type = types.of(value);
+        if (type.is(Kind.DATE) && types.of(rows).is(Kind.TIMESTAMP)) {
+            sent.castColumns(rows.query(), List.of(ImplicitCasts::besideDates));
+        } else if (type.is(Kind.TIMESTAMP) && !isSimple(value) && types.of(rows).is(Kind.DATE)) {
+            sent.cast(value, type, given -> besideDates(given.fragment()).sql());
+        }
+    }
+
+    /** Gives the texts among some choices the type of the others, and the dates that of the timestamps. */
+    void unify(Expression whole, List<Expression> choices) throws SQLException {
+        DataType type = choices.size() > 1 ? types.oneOf(choices).type() : DataType.UNKNOWN;
+        if (type.isNumber()) {
+            unquoteNumbers(choices);
+        }
+        for (Expression choice : choices) {
+            boolean isTruth = type.is(Kind.BOOLEAN) && choice instanceof Literal text && Casts.isTruth(text.value());
+            boolean isEmptyArray = type.is(Kind.ARRAY)
+                    && choice instanceof Literal array
+                    && array.value().equals("{}");
+            if (type.isTemporal()
+                    && choice.bare() instanceof Literal text
+                    && text.kind() == Literal.Kind.TEXT
+                    && casts.spells(text.value(), type)
+                    && !expressions.context.mayBeIndexed(whole)) {
+                Value moment = new Value(SqlNames.literal(text.value()), DataType.UNKNOWN);
+                sent.cast(choice, type, given -> casts.convert(moment, type));
+            } else if (isTruth
+                    || type.is(Kind.TIMESTAMP)
+                    || ((isEmptyArray || type.is(Kind.BYTES)) && !expressions.context.mayBeIndexed(whole))) {
+                sent.cast(choice, type, given -> casts.assign(given, type));
+            }
+        }
+    }
+}
