@@ -33,7 +33,7 @@ public final class Compatibility {
     public interface Session extends TableKeys.Query {
         void execute(String sql) throws SQLException;
 
-        /** Runs a statement that has a program's query in it, and so needs what {@code types=declared} does. */
+        /** Runs an index's or trigger's definition, which is in SQLite's SQL, and needs what {@code types=declared} does. */
         void executeTyped(String sql) throws SQLException;
 
         /** Whether each statement commits by itself. */
@@ -92,7 +92,8 @@ public final class Compatibility {
             Map<Integer, DataType> castParameters) {}
 
     /** What a {@link Rewritten} depends on, besides the schema. */
-    private record Rewriting(String sql, DataStatement.Settings settings) implements TableKeys.Derivation<Rewritten> {
+    private record Rewriting(String sql, DataStatement.Settings settings, boolean isView)
+            implements TableKeys.Derivation<Rewritten> {
         @Override
         public Rewritten from(TableColumn.Catalog tables) throws SQLException {
             try {
@@ -104,7 +105,7 @@ public final class Compatibility {
                     TypedSql unchanged = TypedSql.unchanged(ParsedSql.of(sql));
                     return new Rewritten(unchanged, "", unchanged, Set.of(), Set.of(), Map.of());
                 }
-                DataStatement statement = new DataStatement(binding.get(), settings);
+                DataStatement statement = new DataStatement(binding.get(), settings, isView);
                 Pass pass = statement.bind();
                 AssumedSchema forForms = new AssumedSchema(catalog);
                 boolean givesForms = settings.types() == TypeMode.DECLARED;
@@ -152,13 +153,14 @@ public final class Compatibility {
         this.likeRespectsCase = likeRespectsCase;
     }
 
-    private Rewriting rewriting(
-            String sql, TypeMode forms, Map<Integer, DataType> parameterTypes, List<ParameterKind> kinds) {
+    private DataStatement.Settings settings(Map<Integer, DataType> parameterTypes, List<ParameterKind> kinds) {
         ZoneOffset offset = dateTimes.zone().getRules().getOffset(Instant.now());
-        return new Rewriting(
-                sql,
-                new DataStatement.Settings(
-                        mode, forms, dateTimes, offset, likeRespectsCase, Map.copyOf(parameterTypes), kinds));
+        return new DataStatement.Settings(
+                mode, types, dateTimes, offset, likeRespectsCase, Map.copyOf(parameterTypes), kinds);
+    }
+
+    private Rewriting rewriting(String sql, Map<Integer, DataType> parameterTypes, List<ParameterKind> kinds) {
+        return new Rewriting(sql, settings(parameterTypes, kinds), /* isView= */ false);
     }
 
     /** Whether a statement may need more than {@link #rewrite}. Unlike {@link #handling}, this doesn't parse it. */
@@ -211,7 +213,7 @@ public final class Compatibility {
         Map<Integer, DataType> parameterTypes = new HashMap<>();
         Rewritten usual;
         try {
-            usual = cache.derive(rewriting(rows, types, Map.of(), givenKinds), query);
+            usual = cache.derive(rewriting(rows, Map.of(), givenKinds), query);
         } catch (Refusal refusal) { // it may lack only the type of a parameter
             for (int number = 1; number <= sql.parameterCount(); number++) {
                 int given = number;
@@ -220,7 +222,7 @@ public final class Compatibility {
             if (parameterTypes.isEmpty()) {
                 throw refusal;
             }
-            usual = cache.derive(rewriting(rows, types, parameterTypes, givenKinds), query);
+            usual = cache.derive(rewriting(rows, parameterTypes, givenKinds), query);
         }
         for (int number : usual.typedParameters) {
             DataType.ofValue(values.apply(number)).ifPresent(type -> parameterTypes.put(number, type));
@@ -245,7 +247,7 @@ public final class Compatibility {
         }
         Rewritten rewritten = parameterTypes.isEmpty() && castValues.isEmpty()
                 ? usual
-                : cache.derive(rewriting(rows, types, parameterTypes, kinds.with(castValues)), query);
+                : cache.derive(rewriting(rows, parameterTypes, kinds.with(castValues)), query);
         if (copy.isEmpty() && catalogs.isEmpty()) {
             return new Translated(rewritten.sent, castValues);
         }
@@ -308,11 +310,12 @@ public final class Compatibility {
         sequenceUse.schemaChanged();
         Statements.Queries queries = new Statements.Queries() {
             @Override
-            public String rewrite(String query) throws SQLException {
+            public String rewrite(String query, boolean isView) throws SQLException {
                 if (callsSequences(ParsedSql.of(query))) {
                     throw new Refusal(query, "A view or CREATE TABLE … AS can't use a sequence. Use INSERT.");
                 }
-                return rewriting(query, TypeMode.SQLITE, Map.of(), List.of())
+                cache.schemaChangedElsewhere(); // no node checks what a view has assumed
+                return new Rewriting(query, settings(Map.of(), List.of()), isView)
                         .from(cache.catalog(session))
                         .statement
                         .sql()

@@ -31,6 +31,7 @@ import io.lightraft.jdbc.text.DialectRules;
 import io.lightraft.jdbc.text.IndexedExpressions;
 import io.lightraft.jdbc.text.ParameterKind;
 import io.lightraft.jdbc.text.Pass;
+import io.lightraft.jdbc.text.QueryColumns;
 import io.lightraft.jdbc.text.Sent;
 import io.lightraft.jdbc.text.SqlNames;
 import io.lightraft.jdbc.text.TableColumn;
@@ -70,6 +71,7 @@ final class DataStatement implements DialectRules, Expressions.Context {
     private final SyntaxTree tree;
     private final TableColumn.Catalog catalog;
     private final Settings settings;
+    private final boolean isView;
     private final Writes writes;
     private final Names names;
     private final Set<String> tables = new HashSet<>();
@@ -102,7 +104,9 @@ final class DataStatement implements DialectRules, Expressions.Context {
     /** The calls that have been rewritten, with the names of their sequences. */
     private final IdentityHashMap<Call, String> sequenceCalls = new IdentityHashMap<>();
 
-    DataStatement(Binding binding, Settings settings) throws SQLException {
+    /** @param isView whether it is the query of a view */
+    DataStatement(Binding binding, Settings settings, boolean isView) throws SQLException {
+        this.isView = isView;
         this.binding = binding;
         tree = binding.tree();
         catalog = binding.catalog();
@@ -260,6 +264,9 @@ final class DataStatement implements DialectRules, Expressions.Context {
         }
         if (!(node instanceof Expression) && node.span().equals(tree.root().span())) {
             SequenceCalls.requireDrawable(tree, sequenceCalls);
+            if (isView && node instanceof Query query) {
+                QueryColumns.fixRandomValuesOf(query, out);
+            }
         }
     }
 

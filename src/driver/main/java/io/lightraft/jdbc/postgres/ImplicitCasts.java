@@ -142,7 +142,7 @@ final class ImplicitCasts {
         }
     }
 
-    /** Makes midnight only a date. The {@code ||} is what stored views have, and keeps a column's form off a constant in one. */
+    /** Makes midnight only a date. The {@code ||} changes nothing, but stored views have it. */
     private static Fragment besideDates(Fragment timestamp) throws SQLException {
         return TimeSql.shortest(timestamp, DataType.TIMESTAMP.size()).map(sql -> "(" + sql + " || '')");
     }

@@ -21,7 +21,8 @@ final class Statements {
 
     /** Works on a query in PostgreSQL's SQL. */
     interface Queries {
-        String rewrite(String query) throws SQLException;
+        /** @param isView whether other queries will read its columns by their names */
+        String rewrite(String query, boolean isView) throws SQLException;
 
         List<DeclaredType> types(String query) throws SQLException;
     }
@@ -145,26 +146,31 @@ final class Statements {
         } else if (!isTemporary) {
             createTableAs(name, words);
         } else { // a temporary table may hide one that its query reads
-            schema.runTyped("CREATE " + kind + " " + quote(name.name()) + " AS " + query(words));
+            schema.run("CREATE " + kind + " " + quote(name.name()) + " AS " + query(words, /* isView= */ false));
         }
     }
 
     /** SQLite would erase the columns' types. A view shows those that aren't computed, with BLOB for mixed values. */
     private void createTableAs(Name table, Cursor words) throws SQLException {
-        List<DeclaredType> inferred = queries.types(words.ahead().rest());
-        String query = query(words);
-        schema.run("CREATE TEMP VIEW copied_rows AS " + query);
+        String written = words.ahead().rest();
+        List<DeclaredType> inferred = queries.types(written);
+        schema.run("CREATE TEMP VIEW copied_rows AS " + query(words, /* isView= */ false));
         List<String> names = schema.columns("copied_rows");
         List<String> shown = schema.names("SELECT iif(type = 'BLOB', '', type) FROM pragma_table_info('copied_rows')");
         List<String> columns = new ArrayList<>();
         for (int i = 0; i < names.size(); i++) {
             String type = inferred.size() == names.size() ? inferred.get(i).name() : "";
-            boolean isInferred = DeclaredType.of(shown.get(i)).mayBeComputed() && !type.isEmpty();
+            // Of a UNION of integers and decimals, SQLite shows the first.
+            boolean isInferred = !type.isEmpty()
+                    && (DeclaredType.of(shown.get(i)).mayBeComputed()
+                            || DataType.of(shown.get(i)).kind()
+                                    != DataType.of(type).kind());
             columns.add(quote(names.get(i)) + " " + (isInferred ? type : shown.get(i)));
         }
         schema.run("DROP VIEW temp.copied_rows");
         schema.run("CREATE TABLE " + tables.head(table) + "(" + String.join(", ", columns) + ")");
-        schema.runTyped("INSERT INTO " + quote(table.name()) + " " + query);
+        schema.run(queries.rewrite(
+                "INSERT INTO " + quote(table.name()) + " SELECT * FROM (" + written + ")", /* isView= */ false));
     }
 
     private void createView(Cursor words, String kind, boolean replaces) throws SQLException {
@@ -178,14 +184,14 @@ final class Statements {
             return;
         }
         String head = tables.head(view) + RenamedLabel.commentFor(words.ahead().rest());
-        String body = columns + " AS " + query(words);
+        String body = columns + " AS " + query(words, /* isView= */ true);
         if (exists && !tables.dependents.of(view.name(), Create.Kind.VIEW).isEmpty()) {
             pinViewsOn(view.name(), body);
         }
         if (replaces) {
             schema.run("DROP VIEW IF EXISTS " + name);
         }
-        schema.runTyped("CREATE " + kind + (ifMissing ? " IF NOT EXISTS " : " ") + head + body);
+        schema.run("CREATE " + kind + (ifMissing ? " IF NOT EXISTS " : " ") + head + body);
         schema.rows("SELECT * FROM " + name + " LIMIT 0"); // SQLite would accept a query that can't run
         if (replaces) {
             tables.dependents.checkViewsOf(view.name());
@@ -206,9 +212,9 @@ final class Statements {
     }
 
     /** Reads the rest as a query. SQLite allows no parentheses around it. */
-    private String query(Cursor words) throws SQLException {
+    private String query(Cursor words, boolean isView) throws SQLException {
         String from = words.sees("(") ? "SELECT * FROM " : "";
-        return queries.rewrite(from + words.rest());
+        return queries.rewrite(from + words.rest(), isView);
     }
 
     private void alter(Cursor words) throws SQLException {
