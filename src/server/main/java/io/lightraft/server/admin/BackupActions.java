@@ -2,6 +2,8 @@ package io.lightraft.server.admin;
 
 import io.lightraft.backup.save.BackupStatus;
 import io.lightraft.backup.save.ContinuousBackup;
+import java.util.Map;
+import java.util.Objects;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.server.ResponseStatusException;
 
@@ -11,9 +13,14 @@ final class BackupActions {
     private BackupActions() {}
 
     /** Starts a copy of the database and a trial restore, and returns the current status. */
-    static BackupStatus copy(AdminNode node, AdminRequest request) {
+    static Object copy(AdminNode node, AdminRequest request) {
         configured(node).askForCopy();
-        return status(node, request);
+        return statusAfterCopy(node);
+    }
+
+    /** The copy has been started, so a status that isn't known yet is an empty object, and no error. */
+    static Object statusAfterCopy(AdminNode node) {
+        return Objects.<Object>requireNonNullElse(configured(node).status(), Map.of());
     }
 
     private static ContinuousBackup configured(AdminNode node) {

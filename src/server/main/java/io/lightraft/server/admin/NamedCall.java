@@ -10,7 +10,6 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
-import org.springframework.http.HttpStatusCode;
 import org.springframework.web.server.ResponseStatusException;
 
 /**
@@ -73,16 +72,14 @@ record NamedCall(
 
     /** Whether that release expects an answer without a result in place of this failure; see {@link #emptyAnswer}. */
     boolean isAnsweredEmpty(ResponseStatusException failure) {
-        HttpStatusCode status = failure.getStatusCode();
-        return (kind == Kind.ROLLBACK && status.isSameCodeAs(HttpStatus.NOT_FOUND))
-                || (kind == Kind.COPY && status.isSameCodeAs(HttpStatus.SERVICE_UNAVAILABLE));
+        return kind == Kind.ROLLBACK && failure.getStatusCode().isSameCodeAs(HttpStatus.NOT_FOUND);
     }
 
     /** Returns what that release means by no result: the transaction is not open, or the sender knows the backup's status. */
-    Object emptyAnswer(AdminNode node, AdminRequest request) {
+    Object emptyAnswer(AdminNode node) {
         if (kind == Kind.ROLLBACK) {
             throw OperationActions.notOpen(requireNonNull(transaction));
         }
-        return kind == Kind.COPY ? BackupActions.status(node, request) : Map.of();
+        return kind == Kind.COPY ? BackupActions.statusAfterCopy(node) : Map.of();
     }
 }

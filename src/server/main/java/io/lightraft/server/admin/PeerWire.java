@@ -76,7 +76,7 @@ public final class PeerWire implements LeaderForwarding.Wire {
                 request.origin().hops() + 1);
         Answer answer = ask(leader.nodeId(), question, wait);
         if (answer.failure == null) {
-            return answer.result != null ? answer.result : named.emptyAnswer(node, request);
+            return answer.result != null ? answer.result : named.emptyAnswer(node);
         } else if (answer.status != null) {
             throw new ResponseStatusException(HttpStatusCode.valueOf(answer.status), answer.failure);
         }
