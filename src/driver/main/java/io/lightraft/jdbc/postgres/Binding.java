@@ -6,7 +6,6 @@ import io.lightraft.jdbc.syntax.SyntaxTree;
 import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.text.TableColumn;
 import java.sql.SQLException;
-import java.util.Map;
 import java.util.Optional;
 
 /** A program's statement with the meanings of its names, and the types of its expressions and parameters. */
@@ -17,12 +16,8 @@ record Binding(
         Types types,
         BaseColumns bases,
         TableColumn.Catalog catalog) {
-    /**
-     * Returns empty for a text that the grammar doesn't have.
-     *
-     * @param parameters the types that are known, by the parameter's number
-     */
-    static Optional<Binding> of(ParsedSql sql, TableColumn.Catalog catalog, Map<Integer, DataType> parameters)
+    /** Returns empty for a text that the grammar doesn't have. */
+    static Optional<Binding> of(ParsedSql sql, TableColumn.Catalog catalog, ParameterTypes parameters)
             throws SQLException {
         SyntaxTree tree = sql.tree(Dialect.POSTGRESQL).orElse(null);
         if (tree == null) {

@@ -33,7 +33,9 @@ final class CatalogTypes implements Types.Columns {
             Names names = catalog.names(view.get());
             List<Names.Column> row = names.columns(view.get().root());
             if (stored.index() < row.size()) {
-                known.put(column, new Types(names, this, Dialect.SQLITE, Map.of()).typed(row.get(stored.index())));
+                known.put(
+                        column,
+                        new Types(names, this, Dialect.SQLITE, ParameterTypes.NONE).typed(row.get(stored.index())));
             }
         }
         return typeOf(column);

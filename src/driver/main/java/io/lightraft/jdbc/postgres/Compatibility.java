@@ -88,6 +88,7 @@ public final class Compatibility {
             String assumed,
             TypedSql sent,
             Set<Integer> typedParameters,
+            Set<Integer> exactParameters,
             Set<Integer> jsonParameters,
             Map<Integer, DataType> castParameters) {}
 
@@ -103,7 +104,7 @@ public final class Compatibility {
                 if (binding.isEmpty()) {
                     Expressions.refuseIfOnlySqliteReads(sql, written.tree(Dialect.SQLITE));
                     TypedSql unchanged = TypedSql.unchanged(ParsedSql.of(sql));
-                    return new Rewritten(unchanged, "", unchanged, Set.of(), Set.of(), Map.of());
+                    return new Rewritten(unchanged, "", unchanged, Set.of(), Set.of(), Set.of(), Map.of());
                 }
                 DataStatement statement = new DataStatement(binding.get(), settings, isView);
                 Pass pass = statement.bind();
@@ -121,6 +122,7 @@ public final class Compatibility {
                         assumed,
                         typed.assuming(assumed),
                         Set.copyOf(statement.typedParameters),
+                        Set.copyOf(binding.get().types().exactParameters),
                         Set.copyOf(statement.jsonParameters),
                         Map.copyOf(statement.castParameters));
             } catch (Refusal refusal) {
@@ -153,13 +155,12 @@ public final class Compatibility {
         this.likeRespectsCase = likeRespectsCase;
     }
 
-    private DataStatement.Settings settings(Map<Integer, DataType> parameterTypes, List<ParameterKind> kinds) {
+    private DataStatement.Settings settings(ParameterTypes parameterTypes, List<ParameterKind> kinds) {
         ZoneOffset offset = dateTimes.zone().getRules().getOffset(Instant.now());
-        return new DataStatement.Settings(
-                mode, types, dateTimes, offset, likeRespectsCase, Map.copyOf(parameterTypes), kinds);
+        return new DataStatement.Settings(mode, types, dateTimes, offset, likeRespectsCase, parameterTypes, kinds);
     }
 
-    private Rewriting rewriting(String sql, Map<Integer, DataType> parameterTypes, List<ParameterKind> kinds) {
+    private Rewriting rewriting(String sql, ParameterTypes parameterTypes, List<ParameterKind> kinds) {
         return new Rewriting(sql, settings(parameterTypes, kinds), /* isView= */ false);
     }
 
@@ -213,7 +214,7 @@ public final class Compatibility {
         Map<Integer, DataType> parameterTypes = new HashMap<>();
         Rewritten usual;
         try {
-            usual = cache.derive(rewriting(rows, Map.of(), givenKinds), query);
+            usual = cache.derive(rewriting(rows, ParameterTypes.NONE, givenKinds), query);
         } catch (Refusal refusal) { // it may lack only the type of a parameter
             for (int number = 1; number <= sql.parameterCount(); number++) {
                 int given = number;
@@ -222,7 +223,7 @@ public final class Compatibility {
             if (parameterTypes.isEmpty()) {
                 throw refusal;
             }
-            usual = cache.derive(rewriting(rows, parameterTypes, givenKinds), query);
+            usual = cache.derive(rewriting(rows, new ParameterTypes(parameterTypes, Map.of()), givenKinds), query);
         }
         for (int number : usual.typedParameters) {
             DataType.ofValue(values.apply(number)).ifPresent(type -> parameterTypes.put(number, type));
@@ -245,9 +246,14 @@ public final class Compatibility {
                         .ifPresent(value -> castValues.put(cast.getKey(), value));
             }
         }
-        Rewritten rewritten = parameterTypes.isEmpty() && castValues.isEmpty()
+        Map<Integer, Integer> places = new HashMap<>();
+        for (int number : usual.exactParameters) {
+            ParameterTypes.placesOf(values.apply(number)).ifPresent(count -> places.put(number, count));
+        }
+        Rewritten rewritten = parameterTypes.isEmpty() && places.isEmpty() && castValues.isEmpty()
                 ? usual
-                : cache.derive(rewriting(rows, parameterTypes, kinds.with(castValues)), query);
+                : cache.derive(
+                        rewriting(rows, new ParameterTypes(parameterTypes, places), kinds.with(castValues)), query);
         if (copy.isEmpty() && catalogs.isEmpty()) {
             return new Translated(rewritten.sent, castValues);
         }
@@ -315,7 +321,7 @@ public final class Compatibility {
                     throw new Refusal(query, "A view or CREATE TABLE … AS can't use a sequence. Use INSERT.");
                 }
                 cache.schemaChangedElsewhere(); // no node checks what a view has assumed
-                return new Rewriting(query, settings(Map.of(), List.of()), isView)
+                return new Rewriting(query, settings(ParameterTypes.NONE, List.of()), isView)
                         .from(cache.catalog(session))
                         .statement
                         .sql()
@@ -324,7 +330,7 @@ public final class Compatibility {
 
             @Override
             public List<DeclaredType> types(String query) throws SQLException {
-                return new ResultTypes(query, Map.of(), mode).forCopy(cache.catalog(session));
+                return new ResultTypes(query, ParameterTypes.NONE, mode).forCopy(cache.catalog(session));
             }
         };
         Schema schema = new Schema(session);
@@ -347,10 +353,12 @@ public final class Compatibility {
     public List<DeclaredType> resultTypes(String query, List<@Nullable Object> values, TableKeys.Query lookups)
             throws SQLException {
         Map<Integer, DataType> parameterTypes = new HashMap<>();
+        Map<Integer, Integer> places = new HashMap<>();
         for (int i = 0; i < values.size(); i++) {
             int number = i + 1;
+            ParameterTypes.placesOf(values.get(i)).ifPresent(count -> places.put(number, count));
             DataType.ofValue(values.get(i)).ifPresent(type -> parameterTypes.put(number, type));
         }
-        return cache.derive(new ResultTypes(query, parameterTypes, mode), lookups);
+        return cache.derive(new ResultTypes(query, new ParameterTypes(parameterTypes, places), mode), lookups);
     }
 }

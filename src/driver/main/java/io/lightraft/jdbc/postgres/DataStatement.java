@@ -64,7 +64,7 @@ final class DataStatement implements DialectRules, Expressions.Context {
             DateTimes dateTimes,
             ZoneOffset offset,
             boolean likeRespectsCase,
-            Map<Integer, DataType> parameterTypes,
+            ParameterTypes parameterTypes,
             List<ParameterKind> parameterKinds) {}
 
     private final Binding binding;
@@ -388,7 +388,8 @@ final class DataStatement implements DialectRules, Expressions.Context {
         } else if (type.is(Kind.INTEGER) && mayHaveFraction(value)) {
             expressions.sent.cast(
                     value, type, given -> casts.assign(new Value(given.fragment(), DataType.NUMERIC), type));
-        } else if (!(value instanceof Parameter) || !settings.parameterTypes.isEmpty()) {
+        } else if (!(value instanceof Parameter)
+                || !settings.parameterTypes.types().isEmpty()) {
             expressions.sent.cast(value, type, given -> casts.assign(given, type));
         }
     }
@@ -541,9 +542,7 @@ final class DataStatement implements DialectRules, Expressions.Context {
     @Override
     public boolean spellsNoString(Parameter parameter) {
         jsonParameters.add(parameter.number());
-        return settings.parameterTypes
-                .getOrDefault(parameter.number(), DataType.UNKNOWN)
-                .is(Kind.TEXT);
+        return settings.parameterTypes.of(parameter.number()).is(Kind.TEXT);
     }
 
     @Override

@@ -18,7 +18,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -27,9 +26,8 @@ import java.util.UUID;
  * the choice to the value.
  *
  * @param sql as the program wrote it
- * @param parameters the types that are known, by the parameter's number
  */
-record ResultTypes(String sql, Map<Integer, DataType> parameters, CompatibilityMode mode)
+record ResultTypes(String sql, ParameterTypes parameters, CompatibilityMode mode)
         implements TableKeys.Derivation<List<DeclaredType>> {
 
     private interface Declaring {

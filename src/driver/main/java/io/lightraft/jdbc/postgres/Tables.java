@@ -24,7 +24,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -317,7 +316,7 @@ final class Tables {
             CreateTable.Column column = columns.get(stored.index());
             return Types.Typed.of(DataType.ofColumn(column.name(), DataType.of(column.type()), column.sql()));
         };
-        Types types = new Types(names, declared, Dialect.POSTGRESQL, Map.of());
+        Types types = new Types(names, declared, Dialect.POSTGRESQL, ParameterTypes.NONE);
         return new Expressions(tree, names, types, new Definition(sql, table.isEmpty(), isIndexed), casts)
                 .rewriteDefinition();
     }

@@ -20,11 +20,12 @@ import io.lightraft.jdbc.syntax.Names;
 import io.lightraft.jdbc.syntax.Nesting;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -62,16 +63,17 @@ final class Types {
     private final Names names;
     private final Columns columns;
     private final Dialect dialect;
-    private final Map<Integer, DataType> parameters;
+    private final ParameterTypes parameters;
+
+    /** The parameters that are computed with a decimal, so that the places of their values count. */
+    final Set<Integer> exactParameters = new HashSet<>();
+
     private final Nesting nesting = new Nesting();
     private final IdentityHashMap<Expression, Typed> known = new IdentityHashMap<>();
     private final IdentityHashMap<Reference, Boolean> computedNames = new IdentityHashMap<>();
 
-    /**
-     * @param dialect SQLITE for the definition of a view, which has been translated
-     * @param parameters the types that are known, by the parameter's number
-     */
-    Types(Names names, Columns columns, Dialect dialect, Map<Integer, DataType> parameters) {
+    /** @param dialect SQLITE for the definition of a view, which has been translated */
+    Types(Names names, Columns columns, Dialect dialect, ParameterTypes parameters) {
         this.names = names;
         this.columns = columns;
         this.dialect = dialect;
@@ -171,7 +173,7 @@ final class Types {
         } else if (value instanceof Literal literal) {
             return Typed.of(ofLiteral(literal));
         } else if (value instanceof Parameter parameter) {
-            return Typed.of(parameters.getOrDefault(parameter.number(), DataType.UNKNOWN));
+            return Typed.of(parameters.of(parameter.number()));
         } else if (value instanceof Subquery subquery) {
             List<Names.Column> row = names.columns(subquery);
             return row.size() == 1 ? typed(row.get(0)) : UNKNOWN;
@@ -271,6 +273,10 @@ final class Types {
         } else if (left.type.is(Kind.INTERVAL) || right.type.is(Kind.INTERVAL)) {
             return Typed.of(DataType.INTERVAL);
         }
+        if (!operator.equals("/")) {
+            left = beside(right, operation.left());
+            right = beside(left, operation.right());
+        }
         DataType type = common(asOperand(operation.left(), right.type), asOperand(operation.right(), left.type));
         if (operator.equals("/") && type.equals(DataType.LONG_SUM)) {
             return Typed.of(DataType.NUMERIC);
@@ -283,6 +289,20 @@ final class Types {
         boolean isExact = Typed.of(left.type).places.isPresent()
                 && Typed.of(right.type).places.isPresent();
         return new Typed(isExact ? DataType.ofScale(places) : type, OptionalInt.of(places), /* isComputed= */ true);
+    }
+
+    /** Returns the type of an operand. Beside a decimal with known places, a parameter has those of its value. */
+    private Typed beside(Typed other, Expression operand) throws SQLException {
+        Typed typed = typed(operand);
+        Expression value = operand.bare() instanceof Cast cast && typed.type.equals(DataType.NUMERIC)
+                ? cast.value().bare()
+                : operand.bare();
+        if (!(value instanceof Parameter parameter) || !other.type.is(Kind.DECIMAL) || other.places.isEmpty()) {
+            return typed;
+        }
+        exactParameters.add(parameter.number());
+        Integer places = parameters.places().get(parameter.number());
+        return places == null ? typed : Typed.of(DataType.ofScale(places));
     }
 
     private boolean isUntypedParameter(Expression value) throws SQLException {

@@ -147,6 +147,48 @@ class ExpressionsAsOnPostgresTests {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {OPTION, OPTION + "-15"})
+    void moneyStaysExactWithAParameter(String option) throws SQLException {
+        BigDecimal cents = new BigDecimal("0.30");
+        assertSameAnswers(
+                option,
+                "CREATE TABLE t(id int, price numeric(9, 2)); INSERT INTO t VALUES (1, 0.10), (2, 1200.30)",
+                given("SELECT id FROM t WHERE price * ? = 0.30", 3),
+                given("SELECT id FROM t WHERE price - ? >= ?", new BigDecimal("1200"), cents),
+                given("SELECT id FROM t WHERE ?::numeric + price <= ?", new BigDecimal("0.2"), cents),
+                given(
+                        "SELECT price * ?, (price + ?) * ?, price % ? FROM t",
+                        3L, new BigDecimal("0.2"), new BigDecimal("1.19"), cents));
+    }
+
+    private static Generated given(String sql, Object... values) {
+        return new Generated(sql, List.of(values));
+    }
+
+    /** Compares the values and classes that some queries give after a script. */
+    private static void assertSameAnswers(String option, String script, Generated... queries) throws SQLException {
+        SoftAssertions softly = new SoftAssertions();
+        try (OneNode node = OneNode.shared();
+                Connection postgres = DriverManager.getConnection(server.newDatabase());
+                Connection lightraft = node.connect(option)) {
+            for (Connection connection : List.of(postgres, lightraft)) {
+                try (Statement statement = connection.createStatement()) {
+                    statement.execute("SET TIME ZONE 'UTC';" + script);
+                }
+                connection.setAutoCommit(false);
+            }
+            for (Generated query : queries) {
+                Answer expected = answer(postgres, query, Reader.WITH_CLASSES);
+                softly.assertThat(expected).as("%s", query).isInstanceOf(Rows.class);
+                softly.assertThat(answer(lightraft, query, Reader.WITH_CLASSES))
+                        .as("%s", query)
+                        .isEqualTo(expected);
+            }
+        }
+        softly.assertAll();
+    }
+
     @Test
     void aParameterHasTheTypeOfItsValue() throws SQLException {
         Map<Object, String> forms = Map.of(

@@ -1,0 +1,37 @@
+package io.lightraft.jdbc.postgres;
+
+import io.lightraft.jdbc.value.Decimals;
+import java.math.BigDecimal;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What is known about the values of a statement's parameters, by their numbers.
+ *
+ * @param types see {@link DataType#ofValue}
+ * @param places how many an exact number has behind its point
+ */
+record ParameterTypes(Map<Integer, DataType> types, Map<Integer, Integer> places) {
+
+    static final ParameterTypes NONE = new ParameterTypes(Map.of(), Map.of());
+
+    ParameterTypes {
+        types = Map.copyOf(types);
+        places = Map.copyOf(places);
+    }
+
+    DataType of(int number) {
+        return types.getOrDefault(number, DataType.UNKNOWN);
+    }
+
+    /** Returns empty for a float, and for more places than floating point holds. */
+    static Optional<Integer> placesOf(@Nullable Object value) {
+        if (value instanceof BigDecimal number) {
+            return Optional.of(Math.max(0, number.scale())).filter(places -> places <= Decimals.DIGITS);
+        }
+        return value instanceof Integer || value instanceof Long || value instanceof Short
+                ? Optional.of(0)
+                : Optional.empty();
+    }
+}
