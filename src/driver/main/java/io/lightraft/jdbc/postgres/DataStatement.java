@@ -529,6 +529,11 @@ final class DataStatement implements DialectRules, Expressions.Context {
     }
 
     @Override
+    public Optional<String> sortKey(Expression value) throws SQLException {
+        return settings.mode.isPostgresql15() ? Optional.of(enums.sortKey(value)) : Optional.empty();
+    }
+
+    @Override
     public void dependsOnType(Expression value) throws SQLException {
         noteParameters(List.of(value));
     }

@@ -8,6 +8,7 @@ import io.lightraft.jdbc.syntax.Expression.Binary;
 import io.lightraft.jdbc.syntax.Expression.Call;
 import io.lightraft.jdbc.syntax.Expression.Cast;
 import io.lightraft.jdbc.syntax.Expression.Literal;
+import io.lightraft.jdbc.syntax.Expression.Row;
 import io.lightraft.jdbc.syntax.Rewriter;
 import io.lightraft.jdbc.syntax.Syntax;
 import io.lightraft.jdbc.syntax.SyntaxTree;
@@ -81,21 +82,37 @@ final class EnumOrder {
     Conversion compare(Syntax node) throws SQLException {
         List<Expression> values = List.of();
         if (node instanceof Binary comparison && comparison.operator().matches("[<>]=?")) {
+            if (comparison.left().bare() instanceof Row left
+                    && comparison.right().bare() instanceof Row right) {
+                for (int i = 0; i < Math.min(left.items().size(), right.items().size()); i++) {
+                    usePositions(List.of(left.items().get(i), right.items().get(i)));
+                }
+                return Conversion.NONE;
+            }
             values = List.of(comparison.left(), comparison.right());
         } else if (node instanceof Between range) {
             values = List.of(range.value(), range.low(), range.high());
         } else if (node instanceof Call call && call.function().matches("MIN|MAX|GREATEST|LEAST")) {
             values = call.arguments();
         }
-        List<String> labels = labelsOf(values);
-        if (labels.isEmpty()) {
-            return Conversion.NONE;
-        }
-        for (Expression value : values) {
-            out.replace(value, position(out.sql(value), labels));
-        }
-        return node instanceof Call
+        List<String> labels = usePositions(values);
+        return node instanceof Call && !labels.isEmpty()
                 ? position -> position.map(sql -> "(json_array(" + String.join(", ", labels) + ") ->> " + sql + ")")
                 : Conversion.NONE;
+    }
+
+    /** Replaces some values by their positions if one is an enum, and returns its labels. */
+    private List<String> usePositions(List<Expression> values) throws SQLException {
+        List<String> labels = labelsOf(values);
+        for (Expression value : labels.isEmpty() ? List.<Expression>of() : values) {
+            out.replace(value, position(out.sql(value), labels));
+        }
+        return labels;
+    }
+
+    /** Returns the SQL by which a value is sorted. */
+    String sortKey(Expression value) throws SQLException {
+        List<String> labels = labelsOf(List.of(value));
+        return labels.isEmpty() ? out.sql(value) : position(out.sql(value), labels);
     }
 }

@@ -70,6 +70,11 @@ final class Expressions {
 
         boolean likeRespectsCase();
 
+        /** Returns the SQL by which a value is sorted, if that may differ from its own. */
+        default Optional<String> sortKey(Expression value) throws SQLException {
+            return Optional.empty();
+        }
+
         /** See {@link BaseColumns}. */
         default Optional<CreateTable.Column> baseColumn(Expression value) throws SQLException {
             return Optional.empty();

@@ -75,7 +75,9 @@ record Invocation(Call node, Expressions expressions) {
     void aggregate(String function, String value) throws SQLException {
         boolean isSorted = expressions.tree.sortTerms().stream()
                 .anyMatch(term -> node.modifiers().contains(term.item().value()));
-        String order = node.isDistinct() && !isSorted ? " ORDER BY " + value(0).sql() + " NULLS LAST" : "";
+        String order = node.isDistinct() && !isSorted
+                ? " ORDER BY " + expressions.context.sortKey(argument(0)).orElse(value(0).sql()) + " NULLS LAST"
+                : "";
         expressions.out.replace(argument(0).span().through(argument(count() - 1).span()), value + order);
         rename(function);
     }

@@ -79,9 +79,7 @@ final class Ordering {
             SortTerm term = terms.get(child);
             if (term != null) {
                 Expression value = term.item().value();
-                List<String> labels = enums.labelsOf(List.of(value));
-                String sql = labels.isEmpty() ? out.sql(value) : EnumOrder.position(out.sql(value), labels);
-                out.replace(term.item(), sql + direction(term.item(), notNull.holdsFor(value)));
+                out.replace(term.item(), enums.sortKey(value) + direction(term.item(), notNull.holdsFor(value)));
             }
         }
     }
