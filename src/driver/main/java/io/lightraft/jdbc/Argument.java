@@ -9,6 +9,7 @@ import io.lightraft.jdbc.value.UuidForm;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.sql.SQLException;
+import java.sql.Timestamp;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.Calendar;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The value of a parameter.
  *
- * @param given the program's object. Only its class counts if it is mutable.
+ * @param given the program's object. Only its class counts if it is mutable, but a Timestamp is a copy.
  * @param value the Long, Double, String, byte[] or null that is sent
  */
 record Argument(@Nullable Object given, @Nullable Object value, Kind kind) {
@@ -28,7 +29,14 @@ record Argument(@Nullable Object given, @Nullable Object value, Kind kind) {
 
     static Argument of(@Nullable Object given, DateTimes dateTimes, @Nullable Calendar calendar) throws SQLException {
         Object value = Parameters.toSqlite(given, dateTimes, calendar);
-        return new Argument(given, value, kindOf(given, value));
+        Object kept = given;
+        if (given instanceof Timestamp moment) { // a copy that shows the day which the program means
+            kept = calendar == null
+                    ? moment.clone()
+                    : Timestamp.valueOf(LocalDateTime.ofInstant(
+                            moment.toInstant(), calendar.getTimeZone().toZoneId()));
+        }
+        return new Argument(kept, value, kindOf(given, value));
     }
 
     private static Kind kindOf(@Nullable Object given, @Nullable Object value) {

@@ -5,6 +5,7 @@ import io.lightraft.jdbc.hrana.Column;
 import io.lightraft.jdbc.metadata.ColumnsMetaData;
 import io.lightraft.jdbc.metadata.ParametersMetaData;
 import io.lightraft.jdbc.postgres.Untranslated;
+import io.lightraft.jdbc.syntax.Dialect;
 import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.value.DecimalScales;
 import io.lightraft.jdbc.value.DeclaredType;
@@ -61,7 +62,8 @@ final class LightraftPreparedStatement extends LightraftStatement implements Pre
         this.sql = connection.parse(connection.withoutEscapes(sql));
         attribution = Attribution.of(sql);
         this.keys = keys;
-        this.parameters = new ParametersMetaData(this.sql.parameterCount());
+        this.parameters = new ParametersMetaData(
+                this.sql.parameterCount(connection.compatibility.isPresent() ? Dialect.POSTGRESQL : Dialect.SQLITE));
         this.arguments = new Argument[parameters.getParameterCount()];
     }
 

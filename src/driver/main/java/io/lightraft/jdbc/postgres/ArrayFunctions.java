@@ -5,6 +5,7 @@ import io.lightraft.jdbc.syntax.Expression;
 import io.lightraft.jdbc.syntax.Expression.Binary;
 import io.lightraft.jdbc.syntax.Expression.Call;
 import io.lightraft.jdbc.syntax.Expression.Cast;
+import io.lightraft.jdbc.syntax.Expression.Parameter;
 import io.lightraft.jdbc.syntax.Expression.Subquery;
 import io.lightraft.jdbc.syntax.Rewriter;
 import io.lightraft.jdbc.syntax.Span;
@@ -12,10 +13,13 @@ import io.lightraft.jdbc.syntax.Syntax;
 import io.lightraft.jdbc.text.Comparison;
 import io.lightraft.jdbc.text.Comparison.Form;
 import io.lightraft.jdbc.text.SqlNames;
+import java.math.BigDecimal;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
@@ -66,6 +70,8 @@ final class ArrayFunctions {
         } else if (array instanceof Subquery rows && !expressions.types.of(rows).is(Kind.ARRAY)) {
             expressions.implicit.lookUp(search.left(), rows);
             others = List.of(rows);
+        } else if (array.bare() instanceof Parameter parameter) {
+            expressions.context.takesType(parameter, DataType.arrayOf(expressions.types.of(search.left())));
         }
         searches.put(
                 search,
@@ -119,17 +125,52 @@ final class ArrayFunctions {
 
     /** Returns the SQL for a text such as <code>{1,2}</code>. */
     static String literal(String text, DataType element, Casts casts) throws SQLException {
-        String inner = text.endsWith("}") ? text.substring(1, text.length() - 1).strip() : text;
         StringJoiner array = new StringJoiner(", ", "json_array(", ")");
+        for (Optional<String> value : elementsOf(text)) {
+            array.add(
+                    value.isEmpty()
+                            ? "NULL"
+                            : casts.convert(new Value(SqlNames.literal(value.get()), DataType.UNKNOWN), element));
+        }
+        return array.toString();
+    }
+
+    /** Like {@link #literal}, for the value of a parameter. Returns JSON. */
+    static String bound(String text, DataType element, Casts casts) throws SQLException {
+        StringJoiner array = new StringJoiner(",", "[", "]");
+        for (Optional<String> value : elementsOf(text)) {
+            array.add(value.isEmpty() ? "null" : json(value.get(), element, casts));
+        }
+        return array.toString();
+    }
+
+    private static String json(String text, DataType type, Casts casts) throws SQLException {
+        Value value = new Value(casts.convert(new Value(SqlNames.literal(text), DataType.UNKNOWN), type), type);
+        if (type.isNumber()) {
+            return new BigDecimal(text.strip()).toString();
+        } else if (type.is(Kind.BOOLEAN)) {
+            return value.sql().toLowerCase(Locale.ROOT);
+        }
+        StringBuilder quoted = new StringBuilder("\"");
+        for (char c : value.text().orElse(text).toCharArray()) {
+            quoted.append(c < ' ' ? "\\u%04x".formatted((int) c) : (c == '"' || c == '\\' ? "\\" : "") + c);
+        }
+        return quoted.append('"').toString();
+    }
+
+    /** Returns empty for each NULL. */
+    private static List<Optional<String>> elementsOf(String text) throws SQLException {
+        String inner = text.endsWith("}") ? text.substring(1, text.length() - 1).strip() : text;
+        List<Optional<String>> elements = new ArrayList<>();
         int end = 0;
         for (Matcher item = ELEMENT.matcher(inner); end < inner.length() && item.find(); end = item.end()) {
             String value = item.group(1) == null ? item.group(2) : item.group(1).replaceAll("\\\\(.)", "$1");
             boolean isNull = item.group(1) == null && value.equalsIgnoreCase("NULL");
-            array.add(isNull ? "NULL" : casts.convert(new Value(SqlNames.literal(value), DataType.UNKNOWN), element));
+            elements.add(isNull ? Optional.empty() : Optional.of(value));
         }
         if (end < inner.length()) {
             throw new Refusal(SqlNames.literal(text), "Write an array of one dimension, as in ARRAY[1, 2].");
         }
-        return array.toString();
+        return elements;
     }
 }

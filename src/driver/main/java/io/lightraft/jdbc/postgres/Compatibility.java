@@ -15,7 +15,9 @@ import io.lightraft.jdbc.value.DateTimes;
 import io.lightraft.jdbc.value.DeclaredType;
 import io.lightraft.jdbc.value.TypeMode;
 import java.sql.SQLException;
+import java.sql.Timestamp;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
@@ -216,7 +218,7 @@ public final class Compatibility {
         try {
             usual = cache.derive(rewriting(rows, ParameterTypes.NONE, givenKinds), query);
         } catch (Refusal refusal) { // it may lack only the type of a parameter
-            for (int number = 1; number <= sql.parameterCount(); number++) {
+            for (int number = 1; number <= sql.parameterCount(Dialect.POSTGRESQL); number++) {
                 int given = number;
                 DataType.ofValue(values.apply(given)).ifPresent(type -> parameterTypes.put(given, type));
             }
@@ -225,25 +227,20 @@ public final class Compatibility {
             }
             usual = cache.derive(rewriting(rows, new ParameterTypes(parameterTypes, Map.of()), givenKinds), query);
         }
+        Map<Integer, Object> castValues = new HashMap<>();
+        for (Map.Entry<Integer, DataType> cast : usual.castParameters.entrySet()) {
+            castValue(values.apply(cast.getKey()), cast.getValue())
+                    .ifPresent(value -> castValues.put(cast.getKey(), value));
+        }
         for (int number : usual.typedParameters) {
-            DataType.ofValue(values.apply(number)).ifPresent(type -> parameterTypes.put(number, type));
+            Object value = castValues.get(number) instanceof LocalDate date ? date : values.apply(number);
+            DataType.ofValue(value).ifPresent(type -> parameterTypes.put(number, type));
         }
         for (int number : usual.jsonParameters) {
             if (values.apply(number) instanceof String text && JsonTexts.spellsNoString(text)) {
                 parameterTypes.put(number, DataType.TEXT);
             } else if (values.apply(number) instanceof Boolean) {
                 parameterTypes.put(number, DataType.BOOLEAN);
-            }
-        }
-        Map<Integer, Object> castValues = new HashMap<>();
-        for (Map.Entry<Integer, DataType> cast : usual.castParameters.entrySet()) {
-            Object given = values.apply(cast.getKey());
-            if (given != null && cast.getValue().is(DataType.Kind.INTERVAL)) {
-                castValues.put(cast.getKey(), Intervals.bound(given));
-            } else if (given instanceof String text) {
-                new Casts(dateTimes)
-                        .castValue(text, cast.getValue())
-                        .ifPresent(value -> castValues.put(cast.getKey(), value));
             }
         }
         Map<Integer, Integer> places = new HashMap<>();
@@ -261,6 +258,21 @@ public final class Compatibility {
         String whole = copy.map(TemporaryCopy::head).orElse("")
                 + (catalogs.isPresent() ? catalogs.get().around(translated, query) : translated);
         return new Translated(rewritten.statement.withText(whole).assuming(rewritten.assumed), castValues);
+    }
+
+    /** Returns what is sent for a value that is cast to a type, unless it is sent as it is. */
+    private Optional<Object> castValue(@Nullable Object given, DataType type) throws SQLException {
+        if (given != null && type.is(DataType.Kind.INTERVAL)) {
+            return Optional.of(Intervals.bound(given));
+        } else if (given instanceof Timestamp moment && type.is(DataType.Kind.DATE) && mode.isPostgresql15()) {
+            return Optional.of(moment.toLocalDateTime().toLocalDate()); // PostgreSQL's driver sends it without a type
+        } else if (given instanceof String text && type.is(DataType.Kind.ARRAY) && text.startsWith("{")) {
+            DataType element = DataType.ofElementsIn(type.limit().orElseThrow().name());
+            return element.is(DataType.Kind.UNKNOWN)
+                    ? Optional.empty()
+                    : Optional.of(ArrayFunctions.bound(text, element, new Casts(dateTimes)));
+        }
+        return given instanceof String text ? new Casts(dateTimes).castValue(text, type) : Optional.empty();
     }
 
     /** Runs the calls of sequences in a statement that has been rewritten, and puts their results in their places. */

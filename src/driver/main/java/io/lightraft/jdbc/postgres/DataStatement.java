@@ -96,7 +96,7 @@ final class DataStatement implements DialectRules, Expressions.Context {
     /** The parameters in WITH and in the subqueries of FROM that aren't among those yet. */
     private final Set<Integer> namedParameters = new HashSet<>();
 
-    /** The types to which parameters are cast, by their numbers. */
+    /** The types to which parameters are cast, also implicitly, by their numbers. */
     final Map<Integer, DataType> castParameters = new HashMap<>();
 
     private final Set<Span> datesAmongTimestamps = new HashSet<>();
@@ -166,7 +166,10 @@ final class DataStatement implements DialectRules, Expressions.Context {
                     && cast.value().bare() instanceof Parameter parameter
                     && (tree.source(parameter).equals("?")
                             || types.of(cast).is(Kind.INTERVAL))) { // a numbered one may have other uses
-                castParameters.put(parameter.number(), types.of(cast));
+                DataType type = types.of(cast);
+                castParameters.put(
+                        parameter.number(),
+                        type.is(Kind.ARRAY) ? DataType.arrayOf(DataType.ofElements(cast.type())) : type);
             } else if (node instanceof Binary sum
                     && "+-".contains(sum.operator())
                     && types.of(sum).is(Kind.UNKNOWN, Kind.DATE)) {
@@ -381,6 +384,9 @@ final class DataStatement implements DialectRules, Expressions.Context {
         }
         requireKnownDate(value, type);
         DataType element = type.is(Kind.ARRAY) ? elementsOf(column) : DataType.UNKNOWN;
+        if (value.bare() instanceof Parameter parameter) {
+            takesType(parameter, element.is(Kind.UNKNOWN) ? type : DataType.arrayOf(element));
+        }
         if (!element.is(Kind.UNKNOWN)
                 && value instanceof Literal array
                 && array.value().startsWith("{")) {
@@ -536,6 +542,14 @@ final class DataStatement implements DialectRules, Expressions.Context {
     @Override
     public void dependsOnType(Expression value) throws SQLException {
         noteParameters(List.of(value));
+    }
+
+    /** The forms of columns see to the other types. A numbered parameter may have other uses. */
+    @Override
+    public void takesType(Parameter parameter, DataType type) {
+        if (type.is(Kind.DATE, Kind.ARRAY) && tree.source(parameter).equals("?")) {
+            castParameters.put(parameter.number(), type);
+        }
     }
 
     @Override

@@ -87,6 +87,9 @@ final class Expressions {
         /** Notes that the SQL depends on the types of the parameters that make a value's type unknown. */
         default void dependsOnType(Expression value) throws SQLException {}
 
+        /** Notes the type of what a parameter is stored in or compared with. */
+        default void takesType(Parameter parameter, DataType type) {}
+
         /** Notes that the SQL depends on whether a parameter is a boolean, a number or a text. */
         default void becomesJson(Parameter parameter) {}
 

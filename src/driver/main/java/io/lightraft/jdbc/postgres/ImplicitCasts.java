@@ -12,6 +12,7 @@ import io.lightraft.jdbc.text.TimeSql;
 import io.lightraft.jdbc.value.UuidForm;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Finds the casts that give one type to the values that are compared, or among which an expression chooses. */
@@ -49,6 +50,11 @@ final class ImplicitCasts {
             }
             isSettled &= isSimple(side);
         }
+        for (Expression side : sides) {
+            if (side.bare() instanceof Parameter parameter) {
+                expressions.context.takesType(parameter, typeOfOthers(sides));
+            }
+        }
         if (isSettled && sides.stream().noneMatch(side -> side.isLiteral(Literal.Kind.TEXT))) {
             return;
         }
@@ -63,6 +69,14 @@ final class ImplicitCasts {
         } else if (type.isTemporal() && !isSettled) {
             compareTimes(sides, type, returnsFirst);
         }
+    }
+
+    /** Returns the type of the first side that is no parameter. */
+    private DataType typeOfOthers(List<Expression> sides) throws SQLException {
+        Optional<Expression> other = sides.stream()
+                .filter(side -> !(side.bare() instanceof Parameter))
+                .findFirst();
+        return other.isPresent() ? types.of(other.get()) : DataType.UNKNOWN;
     }
 
     /** SQLite would compare 'today' or '03/01/2026' with a date letter by letter. That is right only for ISO 8601. */

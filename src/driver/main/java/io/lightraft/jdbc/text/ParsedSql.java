@@ -132,15 +132,20 @@ public final class ParsedSql {
     public int parameterCount() {
         int count = parameterCount;
         if (count == NOT_COUNTED) {
-            count = countParameters();
+            count = countParameters(Dialect.SQLITE);
             parameterCount = count;
         }
         return count;
     }
 
-    private int countParameters() {
+    /** Like {@link #parameterCount}. To SQLite, the brackets of {@code ARRAY[?]} would quote a name. */
+    public int parameterCount(Dialect dialect) {
+        return dialect == Dialect.SQLITE || text.indexOf('[') < 0 ? parameterCount() : countParameters(dialect);
+    }
+
+    private int countParameters(Dialect dialect) {
         ParameterNumbers numbers = new ParameterNumbers();
-        SqlScanner scanner = new SqlScanner(text);
+        SqlScanner scanner = new SqlScanner(text, dialect, 0);
         while (scanner.next()) {
             if (scanner.kind() == SqlScanner.Kind.PARAMETER) {
                 numbers.add(scanner.text());

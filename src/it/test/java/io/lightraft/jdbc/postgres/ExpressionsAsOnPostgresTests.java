@@ -15,6 +15,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.sql.Timestamp;
 import java.sql.Types;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -160,6 +161,33 @@ class ExpressionsAsOnPostgresTests {
                 given(
                         "SELECT price * ?, (price + ?) * ?, price % ? FROM t",
                         3L, new BigDecimal("0.2"), new BigDecimal("1.19"), cents));
+    }
+
+    @Test
+    void aTimestampBesideADateIsItsDay() throws SQLException {
+        Timestamp morning = Timestamp.valueOf("2026-03-02 10:00:00");
+        assertSameAnswers(
+                OPTION + "-15",
+                "CREATE TABLE t(id int, due date); INSERT INTO t VALUES (1, '2026-03-02'), (2, '2026-03-03')",
+                given("UPDATE t SET due = ? RETURNING due = '2026-03-02'", morning),
+                given("INSERT INTO t VALUES (3, ?) RETURNING due::text", morning),
+                given("SELECT id FROM t WHERE due >= ? AND ? BETWEEN due - 1 AND due", morning, morning),
+                given("SELECT id FROM t WHERE due IN (?) OR due - 1 = ?::date", morning, morning),
+                given("SELECT id FROM t WHERE due >= ?", morning.toLocalDateTime()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {OPTION, OPTION + "-15"})
+    void anArrayMayBeATextOrHaveParameters(String option) throws SQLException {
+        assertSameAnswers(
+                option,
+                "CREATE TABLE t(id bigint, due date, tags text[]); INSERT INTO t VALUES (1, '2026-03-02', NULL), (2, NULL, NULL)",
+                given("SELECT id FROM t WHERE id = ANY(?::bigint[])", "{1, 3, NULL}"),
+                given("SELECT id FROM t WHERE due = ANY(CAST(? AS date[]))", "{2026-3-2}"),
+                given(
+                        "UPDATE t SET tags = ?::text[] RETURNING 'a \"b' = ANY(tags), '1' = ANY(tags)",
+                        "{\"a \\\"b\",1}"),
+                given("SELECT id FROM t WHERE id = ANY(ARRAY[?, ?]) AND id > ?", 1, 2, 1));
     }
 
     private static Generated given(String sql, Object... values) {
