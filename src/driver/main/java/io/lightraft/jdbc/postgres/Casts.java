@@ -31,6 +31,10 @@ final class Casts {
     private static final String TIME_TEXT = "([01]\\d|2[0-3]):[0-5]\\d(:[0-5]\\d(\\.\\d{1,3})?)?";
     private static final String DATE_TEXT = "\\d{4}-\\d\\d-\\d\\d";
 
+    private static final String INSTANT_TEXT =
+            DATE_TEXT + "([ T]([01]\\d|2[0-3]):[0-5]\\d(:[0-5]\\d(\\.\\d+)?)?(Z|[+-](0\\d|1[0-4])(:?[0-5]\\d)?)?)?";
+    private static final String NO_DAY = "date(substr(%1$s, 1, 10)) IS NOT substr(%1$s, 1, 10)";
+
     private final DateTimes dateTimes;
 
     Casts(DateTimes dateTimes) {
@@ -178,17 +182,19 @@ final class Casts {
     }
 
     /** Returns SQL that reads a text as a type, and fails the statement if a row has another text. */
-    private static String parse(Value value, DataType to) throws SQLException {
+    private String parse(Value value, DataType to) throws SQLException {
         if (to.is(Kind.JSON)) {
             return value.sql();
         } else if (!to.isNumber() && !to.isTemporal() && !to.is(Kind.BOOLEAN, Kind.UUID)) {
             throw unsupported(value, to);
         }
+        Optional<ZoneOffset> zone = fixedOffset().filter(offset -> to.hasZone());
         // Outside triggers SQLite can't raise an error, but it quotes a JSON path that is not valid.
         Fragment checked = value.fragment()
-                .let(text -> "CASE WHEN " + isInvalid(text, to)
+                .let(text -> "CASE WHEN " + (zone.isPresent() ? isNoInstant(text) : isInvalid(text, to))
                         + " THEN json_extract('{}', 'Cannot cast ' || " + text + " || ' to " + to.declared()
-                        + ". Correct that value') ELSE " + read(text, to) + " END");
+                        + ". Correct that value') ELSE "
+                        + zone.map(offset -> readInstant(text, offset)).orElseGet(() -> read(text, to)) + " END");
         if (to.is(Kind.INTEGER) && value.type().is(Kind.TEXT)) {
             return "CAST(" + checked.sql() + " AS INTEGER)"; // only a value of unknown type may be a fraction
         }
@@ -198,7 +204,7 @@ final class Casts {
     }
 
     private static String isInvalid(String text, DataType type) {
-        String isNoDay = "date(substr(%1$s, 1, 10)) IS NOT substr(%1$s, 1, 10)".formatted(text);
+        String isNoDay = NO_DAY.formatted(text);
         return switch (type.kind()) {
             case INTEGER -> "typeof(" + text + ") = 'text' AND " + isNot(text, INTEGER_TEXT);
             case BOOLEAN -> isNot(text, TRUE + "|" + FALSE);
@@ -219,6 +225,24 @@ final class Casts {
             case TIMESTAMP -> "strftime(" + Times.FORMAT + ", " + text + ")";
             default -> "CAST(" + text + (type.is(Kind.FLOAT) ? " AS REAL)" : " AS NUMERIC)");
         };
+    }
+
+    private static String isNoInstant(String text) {
+        return NO_DAY.formatted(text) + " OR " + isNot(text, INSTANT_TEXT);
+    }
+
+    /** SQLite reads only offsets such as +01:00, and would round the fraction. */
+    private static String readInstant(String text, ZoneOffset zone) {
+        String seconds =
+                "regexp_replace(regexp_replace(regexp_replace(%s, '\\.\\d+', ''), '(:\\d\\d[+-]\\d\\d)\\z', '${1}00'), '([+-]\\d\\d)(\\d\\d)\\z', '${1}:${2}')"
+                        .formatted(text);
+        String shift = zone.equals(ZoneOffset.UTC)
+                ? ""
+                : ", iif(%s REGEXP ':.*[Z+-]', %d, 0) || ' seconds'".formatted(text, zone.getTotalSeconds());
+        String fraction =
+                "regexp_replace(coalesce(regexp_substr(%s, '\\.\\d{1,6}'), '.') || '000', '(\\.\\d{3}\\d*?)0*\\z', '${1}')"
+                        .formatted(text);
+        return "strftime('%Y-%m-%d %H:%M:%S', " + seconds + shift + ") || " + fraction;
     }
 
     private static String isNot(String text, String pattern) {

@@ -224,6 +224,10 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
         return is(Kind.DATE, Kind.TIME, Kind.TIMESTAMP);
     }
 
+    boolean hasZone() {
+        return limit.filter(own -> own.name.equals(WITH_ZONE)).isPresent();
+    }
+
     boolean isNumber() {
         return is(Kind.INTEGER, Kind.DECIMAL, Kind.FLOAT);
     }
