@@ -1,11 +1,16 @@
 package io.lightraft.jdbc.postgres;
 
+import io.lightraft.jdbc.syntax.Dialect;
 import io.lightraft.jdbc.syntax.Expression;
 import io.lightraft.jdbc.syntax.Expression.Binary;
 import io.lightraft.jdbc.syntax.Expression.Call;
+import io.lightraft.jdbc.syntax.Names;
+import io.lightraft.jdbc.syntax.Rewriter;
+import io.lightraft.jdbc.syntax.SyntaxTree;
 import io.lightraft.jdbc.text.Sent;
 import java.sql.SQLException;
 import java.time.ZoneOffset;
+import java.util.List;
 
 /** Translates the current time, and the few conversions between zones that need no table of zones. */
 final class Clocks {
@@ -27,6 +32,21 @@ final class Clocks {
                                         .bare()
                                         .span()
                                         .equals(clock.node().span()));
+    }
+
+    /** Returns a trigger in which the clocks that SQLite lacks are translated. It would fail only when it runs. */
+    static String inTrigger(String sql, Tables tables) throws SQLException {
+        SyntaxTree tree = SyntaxTree.parse(sql, Dialect.SQLITE).orElse(null);
+        if (tree == null) {
+            return sql;
+        }
+        Rewriter out = new Rewriter(tree, new Names(tree, table -> List.of()));
+        for (Call call : tree.all(Call.class)) {
+            if (Signatures.isClock(call) && !call.hasOwnSyntax()) {
+                out.replace(call, Times.now(DataType.TIMESTAMP, tables.fixedOffset(tree.source(call))));
+            }
+        }
+        return out.sql();
     }
 
     static Sent sentTimezone(Invocation call) throws SQLException {

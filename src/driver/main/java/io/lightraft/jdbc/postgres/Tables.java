@@ -369,7 +369,7 @@ final class Tables {
         }
     }
 
-    private ZoneOffset fixedOffset(String construct) throws SQLException {
+    ZoneOffset fixedOffset(String construct) throws SQLException {
         if (zone.normalized() instanceof ZoneOffset offset) {
             return offset;
         }
