@@ -65,6 +65,9 @@ record ResultTypes(String sql, ParameterTypes parameters, CompatibilityMode mode
     private DeclaredType declared(Binding binding, Names.Column column) throws SQLException {
         Typed typed = binding.types().typed(column);
         DataType type = typed.type();
+        if (type.equals(DataType.LONG_SUM) && mode.isPostgresql15()) {
+            return DeclaredType.ofScale(0);
+        }
         return switch (type.kind()) {
             case BOOLEAN, DATE, TIME -> type.size();
             case TIMESTAMP -> hasZone(binding, column) ? DeclaredType.TIMESTAMP_WITH_ZONE : type.size();

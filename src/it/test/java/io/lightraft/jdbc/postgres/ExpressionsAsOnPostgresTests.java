@@ -190,6 +190,15 @@ class ExpressionsAsOnPostgresTests {
                 given("SELECT id FROM t WHERE id = ANY(ARRAY[?, ?]) AND id > ?", 1, 2, 1));
     }
 
+    @Test
+    void aSumOfBigintsIsADecimal() throws SQLException {
+        assertSameAnswers(
+                OPTION + "-15",
+                "CREATE TABLE t(n int, cents bigint); INSERT INTO t VALUES (1, 150), (2, 9007199254740993)",
+                given("SELECT sum(n), sum(cents), coalesce(sum(cents), 0), sum(cents) + 1, max(cents) FROM t"),
+                given("SELECT sum(cents) / 100, sum(sum(cents)) OVER () FROM t WHERE n = 1"));
+    }
+
     private static Generated given(String sql, Object... values) {
         return new Generated(sql, List.of(values));
     }
