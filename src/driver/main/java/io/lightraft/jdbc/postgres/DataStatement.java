@@ -251,6 +251,7 @@ final class DataStatement implements DialectRules, Expressions.Context {
         }
         if (isPostgresql15) {
             labels.foldColumns(node);
+            labels.nameResult(node);
         }
         clauses.respell(node);
         if (node instanceof Select select) {

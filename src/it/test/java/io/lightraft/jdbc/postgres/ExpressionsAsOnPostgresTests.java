@@ -199,12 +199,32 @@ class ExpressionsAsOnPostgresTests {
                 given("SELECT sum(cents) / 100, sum(sum(cents)) OVER () FROM t WHERE n = 1"));
     }
 
+    @Test
+    void aComputedColumnHasPostgresLabel() throws SQLException {
+        assertSameAnswers(
+                OPTION + "-15",
+                "CREATE TABLE t(id int, paid boolean); INSERT INTO t VALUES (1, true)",
+                (result, column) -> result.getMetaData().getColumnLabel(column),
+                given("SELECT count(*), count(paid), max(id) + 1, (min(id)), 1, count(*) > ? FROM t", 0),
+                given(
+                        "SELECT CASE WHEN paid THEN 1 END, CASE WHEN paid THEN 1 ELSE id END, ID::text::int, (id) FROM t"),
+                given(
+                        "SELECT CAST(1 AS bigint), date '2026-03-01', (id + 1)::numeric(9, 2), (SELECT id FROM t), (SELECT 1), EXISTS (SELECT 1) FROM t"),
+                given("SELECT id + 1, abs(id) FROM t UNION SELECT 1, 2 ORDER BY 1"),
+                given("UPDATE t SET id = 2 RETURNING id * 2, id::text, abs(id)"));
+    }
+
     private static Generated given(String sql, Object... values) {
         return new Generated(sql, List.of(values));
     }
 
     /** Compares the values and classes that some queries give after a script. */
     private static void assertSameAnswers(String option, String script, Generated... queries) throws SQLException {
+        assertSameAnswers(option, script, Reader.WITH_CLASSES, queries);
+    }
+
+    private static void assertSameAnswers(String option, String script, Reader reader, Generated... queries)
+            throws SQLException {
         SoftAssertions softly = new SoftAssertions();
         try (OneNode node = OneNode.shared();
                 Connection postgres = DriverManager.getConnection(server.newDatabase());
@@ -216,9 +236,9 @@ class ExpressionsAsOnPostgresTests {
                 connection.setAutoCommit(false);
             }
             for (Generated query : queries) {
-                Answer expected = answer(postgres, query, Reader.WITH_CLASSES);
+                Answer expected = answer(postgres, query, reader);
                 softly.assertThat(expected).as("%s", query).isInstanceOf(Rows.class);
-                softly.assertThat(answer(lightraft, query, Reader.WITH_CLASSES))
+                softly.assertThat(answer(lightraft, query, reader))
                         .as("%s", query)
                         .isEqualTo(expected);
             }
