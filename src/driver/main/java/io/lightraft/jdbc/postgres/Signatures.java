@@ -93,6 +93,7 @@ final class Signatures {
         row("TO_CHAR", DataType.TEXT, ToChar::translate);
         row("VERSION", DataType.TEXT, sql(0, "'PostgreSQL " + CompatibilityMode.POSTGRESQL_VERSION + " (Lightraft)'"));
         row("CONCAT CONCAT_WS", DataType.TEXT, TextFunctions::concat);
+        row("FORMAT", DataType.UNKNOWN, TextFunctions::format);
         row("REGEXP_REPLACE", DataType.TEXT, TextFunctions::regexpReplace);
 
         // Dates and times

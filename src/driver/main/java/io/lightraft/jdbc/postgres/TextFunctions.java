@@ -18,6 +18,8 @@ final class TextFunctions {
 
     private static final Pattern GROUP = Pattern.compile("(?<!\\\\)\\((?!\\?)");
 
+    private static final Pattern POSTGRES_PATTERN = Pattern.compile("%(\\d+\\$|[IL])");
+
     private TextFunctions() {}
 
     /** Returns the SQL for what {@code lpad} and {@code rpad} add to a text. */
@@ -26,14 +28,32 @@ final class TextFunctions {
                 + "), 1, max($2 - length($1), 0))";
     }
 
-    /** Unlike a cast, {@code concat} and {@code concat_ws} write a boolean as one letter. */
     static void concat(Invocation call) throws SQLException {
         StringJoiner sql = new StringJoiner(", ", call.function() + "(", ")");
         for (Value part : call.values()) {
-            String text = call.casts().assign(part, DataType.TEXT);
-            sql.add(part.type().is(Kind.BOOLEAN) ? "substr(" + text + ", 1, 1)" : text);
+            sql.add(asText(call, part));
         }
         call.replace(sql.toString());
+    }
+
+    /** SQLite's function of this name is C's. Programs may use its patterns, but it knows none of PostgreSQL's except %s. */
+    static void format(Invocation call) throws SQLException {
+        call.keep();
+        String others = call.value(0).text().orElse("%?").replaceAll("%[%s]", "");
+        if (POSTGRES_PATTERN.matcher(others).find()) {
+            throw call.refusal("Use only %s in its pattern. Write quote(x) for %L.");
+        } else if (others.contains("%") || call.mayBeIndexed()) {
+            return;
+        }
+        for (int i = 1; i < call.count(); i++) {
+            call.expressions().out.replace(call.argument(i), asText(call, call.value(i)));
+        }
+    }
+
+    /** Unlike a cast, this writes a boolean as one letter. */
+    private static String asText(Invocation call, Value value) throws SQLException {
+        String text = call.casts().assign(value, DataType.TEXT);
+        return value.type().is(Kind.BOOLEAN) ? "substr(" + text + ", 1, 1)" : text;
     }
 
     static void trim(Invocation call) throws SQLException {
