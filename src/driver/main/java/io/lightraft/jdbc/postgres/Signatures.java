@@ -88,6 +88,8 @@ final class Signatures {
                 DataType.TEXT,
                 sql(2, "(" + CUT + " || " + padding("' '") + ")", "(" + CUT + " || " + padding("$3") + ")"));
         row("SPLIT_PART", DataType.TEXT, sql(3, TextFunctions.SPLIT_PART));
+        row("REPEAT", DataType.TEXT, sql(2, "CASE WHEN $2 NOT NULL THEN replace(hex(zeroblob($2)), '00', $1) END"));
+        row("STARTS_WITH", DataType.BOOLEAN, sql(2, "(instr($1, $2) = 1)"));
         row("STRPOS", DataType.INTEGER, renamed("instr"));
         row("POSITION", DataType.INTEGER, sql(2, "instr($2, $1)"));
         row("TO_CHAR", DataType.TEXT, ToChar::translate);
@@ -111,6 +113,8 @@ final class Signatures {
         // Arrays, JSON and rows
         row("ARRAY", DataType.ARRAY, call -> call.replace("json_array(" + call.list() + ")"));
         row("ARRAY_AGG", DataType.ARRAY, ArrayFunctions::aggregate);
+        row("CARDINALITY JSONB_ARRAY_LENGTH", DataType.INTEGER, renamed("json_array_length"));
+        row("ARRAY_LENGTH", DataType.INTEGER, sql(2, "nullif(json_array_length($1) * ($2 = 1), 0)"));
         row("JSON_AGG JSONB_AGG", DataType.JSON, JsonFunctions::aggregate);
         row("JSON_BUILD_OBJECT JSONB_BUILD_OBJECT", DataType.JSON, JsonFunctions::buildObject);
         row("JSON_BUILD_ARRAY JSONB_BUILD_ARRAY", DataType.JSON, JsonFunctions::buildArray);

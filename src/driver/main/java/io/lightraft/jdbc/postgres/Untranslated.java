@@ -76,16 +76,17 @@ public final class Untranslated {
                     "Cast a text in ISO 8601, as in '2026-03-01'::date."),
             Construct.call("DATEADD|TIMESTAMPADD", "Add an interval, as in x + n * INTERVAL '1 day'."),
             Construct.call("AGE|DATEDIFF", "Subtract two dates, or write extract(epoch FROM x - y)."),
-            Construct.call("INITCAP|TRANSLATE|REPEAT|STARTS_WITH", "Use substr, replace, rpad or LIKE."),
+            Construct.call("INITCAP", "Write upper(left(x, 1)) || lower(substr(x, 2)) for one word."),
+            Construct.call("TRANSLATE", "Call replace for each character."),
             Construct.call(
                     "REGEXP_(MATCH|MATCHES|SPLIT_TO_[A-Z]+)", "Write substring(text FROM 'pattern'), or split_part."),
             Construct.call("OVERLAY", "Join the parts with substr and ||."),
             Construct.call("PG_(TRY_)?ADVISORY_[A-Z_]+", "Lock a row of a table with SELECT … FOR UPDATE."),
             Construct.call(
-                    "UNNEST|CARDINALITY|ARRAY_(?!AGG)[A-Z_]+|STRING_TO_ARRAY",
+                    "UNNEST|ARRAY_(?!AGG|LENGTH)[A-Z_]+|STRING_TO_ARRAY",
                     "Arrays are JSON: use json_each or json_array_length."),
             Construct.call(
-                    "JSONB_(?!AGG|BUILD)[A-Z_]+|TO_JSONB|JSON_(ARRAY_ELEMENTS|OBJECT_)[A-Z_]*",
+                    "JSONB_(?!AGG|BUILD|ARRAY_LENGTH)[A-Z_]+|TO_JSONB|JSON_(ARRAY_ELEMENTS|OBJECT_)[A-Z_]*",
                     "Use to_json, json_build_object, or SQLite's JSON functions, such as json_each."),
             Construct.call("MD5|CRYPT|DIGEST", "Compute the hash beforehand, or use sha256."),
             new Construct("SIMILAR TO", "Write ~ with a regular expression."),
