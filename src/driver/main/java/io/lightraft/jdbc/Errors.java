@@ -18,7 +18,8 @@ import java.sql.SQLTimeoutException;
 import java.sql.SQLTransactionRollbackException;
 import java.sql.SQLTransientConnectionException;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,6 +60,9 @@ final class Errors {
         }
     }
 
+    private static final Pattern MISSING_FUNCTION =
+            Pattern.compile("(?i)no such (?:function: |table: (?=unnest\\b|jsonb?_array_elements))(\\w+)");
+
     private Errors() {}
 
     /** Whether SQLite could not parse the statement. It has no code for that, so only its message tells. */
@@ -71,8 +75,17 @@ final class Errors {
     static boolean isUnknownSql(SQLException e) {
         String message = String.valueOf(e.getMessage());
         return isSyntaxError(e)
-                || Stream.of("no such function", "unrecognized token", "no such table: unnest")
-                        .anyMatch(message::contains);
+                || message.contains("unrecognized token")
+                || missingFunction(e).isPresent();
+    }
+
+    /** Returns the name of the function that SQLite lacks. It reports one in FROM as a table. */
+    static Optional<String> missingFunction(SQLException e) {
+        return MISSING_FUNCTION
+                .matcher(String.valueOf(e.getMessage()))
+                .results()
+                .findFirst()
+                .map(found -> found.group(1));
     }
 
     /** Whether a node has refused a statement because it was rewritten for another schema. */

@@ -39,6 +39,7 @@ import java.util.Calendar;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
@@ -76,7 +77,7 @@ final class LightraftPreparedStatement extends LightraftStatement implements Pre
                         "Parameter " + (given.size() + 1) + " is not set.", SqlStates.WRONG_PARAMETERS);
                 // PostgreSQL's driver takes ?? for the operator ? of JSON.
                 throw connection.compatibility.isPresent() && sql.text().contains("??")
-                        ? Untranslated.explain(missing, sql.text())
+                        ? Untranslated.explain(missing, sql.text(), Optional.empty())
                         : missing;
             }
             given.add(argument);

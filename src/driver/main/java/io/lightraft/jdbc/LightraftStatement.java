@@ -95,7 +95,7 @@ class LightraftStatement extends PlainStatement {
             throw refusal.within(statement.sql());
         } catch (SQLSyntaxErrorException e) {
             boolean mayBePostgresql = connection.compatibility.isPresent() && Errors.isUnknownSql(e);
-            throw mayBePostgresql ? Untranslated.explain(e, statement.sql()) : e;
+            throw mayBePostgresql ? Untranslated.explain(e, statement.sql(), Errors.missingFunction(e)) : e;
         } finally {
             running = null;
         }

@@ -66,7 +66,9 @@ final class Clocks {
     static void inUtc(Expressions expressions, Expression whole, Expression moment, Expression zone)
             throws SQLException {
         if (expressions.value(zone).text().filter("UTC"::equalsIgnoreCase).isEmpty()) {
-            throw expressions.refusal(zone, "Use the zone 'UTC', or add the offset as an interval.");
+            throw expressions.refusal(
+                    whole,
+                    "SQL knows only the zone 'UTC', written into the statement. For another, pass the bounds as instants, or convert the result in the application.");
         }
         boolean isClock = moment.bare() instanceof Call call && Signatures.isClock(call);
         if (!isClock && !expressions.casts.storesUtc()) {

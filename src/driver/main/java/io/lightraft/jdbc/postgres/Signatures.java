@@ -108,6 +108,7 @@ final class Signatures {
         row("EXTRACT", always(DataType.NUMERIC), TimeFunctions::extract, TimeFunctions::sentExtract);
         row("DATE_PART", DataType.DOUBLE, TimeFunctions::datePart);
         row("DATE_TRUNC", DataType.TIMESTAMP, TimeFunctions::truncate);
+        row("AGE", DataType.UNKNOWN, refused("Subtract two dates, or compare born + INTERVAL '18 years' with a date."));
         row("MAKE_INTERVAL", DataType.INTERVAL, Intervals::make);
 
         // Arrays, JSON and rows
@@ -119,6 +120,7 @@ final class Signatures {
         row("JSON_BUILD_OBJECT JSONB_BUILD_OBJECT", DataType.JSON, JsonFunctions::buildObject);
         row("JSON_BUILD_ARRAY JSONB_BUILD_ARRAY", DataType.JSON, JsonFunctions::buildArray);
         row("TO_JSON ROW_TO_JSON", DataType.JSON, JsonFunctions::toJson);
+        row("TO_JSONB", DataType.JSON, refused("Write to_json."));
         row("JSONB_SET JSONB_INSERT", DataType.UNKNOWN, JsonFunctions::refusePath);
         row("JSON_ARRAY JSON_OBJECT JSON_GROUP_ARRAY", DataType.UNKNOWN, JsonFunctions::addOffsets);
         row(
@@ -161,6 +163,13 @@ final class Signatures {
 
     private static Result always(DataType type) {
         return (types, call) -> Typed.of(type);
+    }
+
+    /** For a function of which SQLite would report another fault first. */
+    private static Translation refused(String advice) {
+        return call -> {
+            throw call.refusal(advice);
+        };
     }
 
     private static Translation renamed(String function) {

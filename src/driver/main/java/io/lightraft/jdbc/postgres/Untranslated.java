@@ -1,8 +1,10 @@
 package io.lightraft.jdbc.postgres;
 
+import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.text.Tokens;
 import io.lightraft.jdbc.text.Tokens.Range;
 import java.sql.SQLException;
+import java.sql.SQLSyntaxErrorException;
 import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
@@ -43,7 +45,8 @@ public final class Untranslated {
 
     private static final List<Construct> CONSTRUCTS = List.of(
             new Construct("(JOIN|,) LATERAL", "Use a subquery for each column, or json_each."),
-            new Construct("AS \\( (INSERT|UPDATE|DELETE)", "Run it as a statement of its own."),
+            new Construct(
+                    "AS \\( (INSERT|UPDATE|DELETE)", "WITH can only read. Run the write as a statement of its own."),
             new Construct("MERGE INTO", "Write INSERT … ON CONFLICT (key) DO UPDATE."),
             new Construct("LAST_VALUE FROM", "Write currval('name') for the last value of a sequence."),
             new Construct("START TRANSACTION", "Write BEGIN."),
@@ -71,11 +74,28 @@ public final class Untranslated {
             new Construct("\\^", "Write power(x, y)."),
             new Construct("UNIQUE USING INDEX|KEY USING INDEX", "Drop the index, and list the key's columns."),
             Construct.call("FORMATDATETIME", "Use to_char or strftime."),
+            Construct.call("TO_DATE|PARSEDATETIME", "Cast a text in ISO 8601, as in '2026-03-01'::date."),
             Construct.call(
-                    "TO_DATE|TO_TIMESTAMP|PARSEDATETIME|MAKE_DATE|MAKE_TIMESTAMP",
-                    "Cast a text in ISO 8601, as in '2026-03-01'::date."),
+                    "TO_TIMESTAMP",
+                    "Cast a text in ISO 8601, or write timestamp '1970-01-01' + seconds * INTERVAL '1 second'."),
+            Construct.call(
+                    "MAKE_DATE|MAKE_TIMESTAMP",
+                    "Write date '2000-01-01' + make_interval(year - 2000, month - 1, 0, day - 1)."),
+            Construct.call("ARRAY_TO_STRING", "Write string_agg(x, ', ') in place of array_agg."),
+            Construct.call("ARRAY_APPEND", "Arrays are JSON: write json_insert(tags, '$[#]', x)."),
+            Construct.call("JSONB?_EXTRACT_PATH(_TEXT)?", "Write doc -> 'a' ->> 'b'."),
+            Construct.call("JSONB?_TYPEOF", "Use json_type, which gives SQLite's names of types."),
+            Construct.call("JSONB?_OBJECT_AGG", "Write json_group_object(key, value)."),
+            Construct.call("JSONB?_ARRAY_ELEMENTS(_TEXT)?", "Select the column value from json_each(doc)."),
+            Construct.call("STDDEV(_SAMP)?", "Write stdev."),
+            Construct.call("ENCODE", "Write lower(hex(x)), or encode it in the application."),
+            Construct.call(
+                    "CURRENT_(SCHEMA|DATABASE|SETTING)", "Settings can't be read. Write the value, such as 'public'."),
+            new Construct("\\( \\S+ \\. \\*", "Write the table's name alone, as in json_agg(t)."),
+            new Construct(": =", "Name an argument with =>."),
+            new Construct("\\[\\d*\\]?", "Write an array's first element as tags ->> 0."),
             Construct.call("DATEADD|TIMESTAMPADD", "Add an interval, as in x + n * INTERVAL '1 day'."),
-            Construct.call("AGE|DATEDIFF", "Subtract two dates, or write extract(epoch FROM x - y)."),
+            Construct.call("DATEDIFF", "Subtract two dates, or write extract(epoch FROM x - y)."),
             Construct.call("INITCAP", "Write upper(left(x, 1)) || lower(substr(x, 2)) for one word."),
             Construct.call("TRANSLATE", "Call replace for each character."),
             Construct.call(
@@ -86,7 +106,7 @@ public final class Untranslated {
                     "UNNEST|ARRAY_(?!AGG|LENGTH)[A-Z_]+|STRING_TO_ARRAY",
                     "Arrays are JSON: use json_each or json_array_length."),
             Construct.call(
-                    "JSONB_(?!AGG|BUILD|ARRAY_LENGTH)[A-Z_]+|TO_JSONB|JSON_(ARRAY_ELEMENTS|OBJECT_)[A-Z_]*",
+                    "JSONB_(?!AGG|BUILD|ARRAY_LENGTH)[A-Z_]+|JSON_(ARRAY_ELEMENTS|OBJECT_)[A-Z_]*",
                     "Use to_json, json_build_object, or SQLite's JSON functions, such as json_each."),
             Construct.call("MD5|CRYPT|DIGEST", "Compute the hash beforehand, or use sha256."),
             new Construct("SIMILAR TO", "Write ~ with a regular expression."),
@@ -98,17 +118,30 @@ public final class Untranslated {
 
     private Untranslated() {}
 
-    /** Returns a {@link Refusal} with the error as its cause, or the error itself if no construct is known. */
-    public static SQLException explain(SQLException error, String sql) {
+    /**
+     * Returns a {@link Refusal} with the error as its cause, or the error itself if no construct is known.
+     *
+     * @param missing the name of the function that SQLite lacks, if that is the error
+     */
+    public static SQLException explain(SQLException error, String sql, Optional<String> missing) {
         Tokens tokens = new Tokens(sql);
         for (Construct construct : CONSTRUCTS) {
-            Optional<Range> found = construct.findIn(tokens);
+            Optional<Range> found = construct
+                    .findIn(tokens)
+                    .filter(range -> missing.isEmpty() || CreateTable.mentions(tokens.source(range), missing.get()));
             if (found.isPresent()) {
                 Refusal refusal = Refusal.at(tokens, found.get(), construct.advice, sql);
                 refusal.initCause(error);
                 return refusal;
             }
         }
-        return error;
+        return missing.isEmpty()
+                ? error
+                : new SQLSyntaxErrorException(
+                        error.getMessage()
+                                + ". Use one of SQLite's functions or of those that docs/postgresql.md lists, or compute the value in the application.",
+                        error.getSQLState(),
+                        error.getErrorCode(),
+                        error);
     }
 }

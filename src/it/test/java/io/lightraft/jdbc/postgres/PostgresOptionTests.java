@@ -121,7 +121,15 @@ class PostgresOptionTests {
             SELECT n FROM t, generate_series(1, t.id) n            | 2: generate_series     | longer series
             UPDATE t SET id = 1 FROM t u RETURNING u.id            | 2: u.id in RETURNING   | changed table
             LOCK TABLE t                                           | 2: LOCK TABLE          | FOR UPDATE
-            UPDATE t SET at = at AT TIME ZONE 'Asia/Tokyo'         | 2: 'Asia/Tokyo'        | interval
+            UPDATE t SET at = at AT TIME ZONE 'Asia/Tokyo'         | 2: at AT TIME ZONE     | as instants
+            SELECT to_jsonb(t) FROM t                              | 2: to_jsonb(t)         | to_json
+            SELECT json_agg(t.*) FROM t                            | 2: (t.*                | json_agg(t)
+            SELECT extract(year FROM age(at, at)) FROM t           | 2: age(at, at)         | 18 years
+            SELECT * FROM jsonb_array_elements('[]')               | 2: jsonb_array_elem    | json_each
+            SELECT at + make_interval(weeks := 2) FROM t           | 2: :=                  | =>
+            SELECT id FROM t WHERE at[1] = 'a'                     | 2: [1]                 | ->> 0
+            SELECT current_schema()                                | 2: current_schema      | 'public'
+            SELECT format('%I', id) FROM t                         | 2: format(             | only %s
             UPDATE t SET at = datetime(at) + 1                     | 2: datetime(at) + 1    | x::date + 1
             MERGE INTO t KEY(id) VALUES(1, NULL)                   | 2: MERGE INTO          | ON CONFLICT
             DROP TABLE IF EXISTS archive.t                         | Looking for archive.t  | no schemas
@@ -134,6 +142,13 @@ class PostgresOptionTests {
                 .isInstanceOf(SQLFeatureNotSupportedException.class)
                 .hasMessageContainingAll(construct, advice);
         assertThat(column("SELECT name FROM pragma_table_info('t')")).containsExactly("id", "at");
+    }
+
+    @Test
+    void anUnknownFunctionIsNamedWithWhatToDo() {
+        assertThatThrownBy(() -> db.execute("SELECT unaccent('é')"))
+                .cause()
+                .hasMessageContainingAll("no such function: unaccent", "in the application");
     }
 
     @Test
