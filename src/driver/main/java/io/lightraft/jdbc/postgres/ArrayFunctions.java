@@ -92,7 +92,9 @@ final class ArrayFunctions {
         Comparison lookup = comparison(search).orElseThrow();
         Expression left = search.left();
         Span set = search.right().span();
-        out.replace(new Span(left.span().end(), set.start()), lookup.isNegated() ? " NOT IN " : " IN ");
+        out.replace(
+                new Span(/* start= */ left.span().end(), /* end= */ set.start()),
+                lookup.isNegated() ? " NOT IN " : " IN ");
         if (lookup.form() == Form.IN_LIST) {
             keepOnly(lookup.others(), set, "(", ")");
         } else if (lookup.others().get(0) instanceof Subquery) {
