@@ -14,6 +14,8 @@ import io.lightraft.jdbc.value.CompatibilityMode;
 import io.lightraft.jdbc.value.DateTimes;
 import io.lightraft.jdbc.value.DeclaredType;
 import io.lightraft.jdbc.value.TypeMode;
+import io.lightraft.jdbc.value.UuidForm;
+import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Instant;
@@ -266,6 +268,11 @@ public final class Compatibility {
             return Optional.of(Intervals.bound(given));
         } else if (given instanceof Timestamp moment && type.is(DataType.Kind.DATE) && mode.isPostgresql15()) {
             return Optional.of(moment.toLocalDateTime().toLocalDate()); // PostgreSQL's driver sends it without a type
+        } else if (given instanceof String text
+                && type.is(DataType.Kind.UUID)
+                && mode.isPostgresql15()
+                && UuidForm.parse(text).isEmpty()) {
+            throw new SQLDataException("Cannot cast " + text + " to UUID. Correct that value", "22P02");
         } else if (given instanceof String text && type.is(DataType.Kind.ARRAY) && text.startsWith("{")) {
             DataType element = DataType.ofElementsIn(type.limit().orElseThrow().name());
             return element.is(DataType.Kind.UNKNOWN)

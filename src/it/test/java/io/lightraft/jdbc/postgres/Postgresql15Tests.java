@@ -165,6 +165,14 @@ class Postgresql15Tests {
     }
 
     @Test
+    void aParameterThatIsNoUuidFailsItsCast() {
+        assertThatThrownBy(() -> db.queryForList("SELECT gen_random_uuid() = ?::uuid", "nope"))
+                .cause()
+                .isInstanceOfSatisfying(
+                        SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("22P02"));
+    }
+
+    @Test
     void aFailedCastNamesTheValue() {
         assertThatThrownBy(() -> db.queryForList("SELECT lower('It''s')::int"))
                 .cause()
