@@ -21,7 +21,7 @@ final class Statements {
 
     /** Works on a query in PostgreSQL's SQL. */
     interface Queries {
-        /** @param isView whether other queries will read its columns by their names */
+        /** Returns it in SQLite's SQL. A view's query must compute a random value only once for each row. */
         String rewrite(String query, boolean isView) throws SQLException;
 
         List<DeclaredType> types(String query) throws SQLException;
