@@ -60,8 +60,8 @@ final class Errors {
         }
     }
 
-    private static final Pattern MISSING_FUNCTION =
-            Pattern.compile("(?i)no such (?:function: |table: (?=unnest\\b|jsonb?_array_elements))(\\w+)");
+    private static final Pattern MISSING_FUNCTION = Pattern.compile(
+            "(?i)no such (?:function: |table: (?=unnest\\b|jsonb?_(?:array_elements|each_text)))(\\w+)");
 
     private Errors() {}
 

@@ -70,7 +70,7 @@ public final class Untranslated {
             new Construct("@ @|(TO_|PLAINTO_|WEBSEARCH_TO_)TS(VECTOR|QUERY) \\(", "Search an FTS5 table with MATCH."),
             new Construct("@ >|< @|& &", "Compare the values that ->> or json_each give, or write x = ANY(array)."),
             new Construct("# >>?|# -", "Write a path, as in doc ->> '$.a.b' or json_remove(doc, '$.a.b')."),
-            new Construct("\\? \\?|\\? [|&]", "Test a key with doc -> 'key' IS NOT NULL."),
+            new Construct("\\? \\?|\\? [|&]|\\? '.*'", "Test a key with doc -> 'key' IS NOT NULL."),
             new Construct("\\^", "Write power(x, y)."),
             new Construct("UNIQUE USING INDEX|KEY USING INDEX", "Drop the index, and list the key's columns."),
             Construct.call("FORMATDATETIME", "Use to_char or strftime."),
@@ -87,6 +87,7 @@ public final class Untranslated {
             Construct.call("JSONB?_TYPEOF", "Use json_type, which gives SQLite's names of types."),
             Construct.call("JSONB?_OBJECT_AGG", "Write json_group_object(key, value)."),
             Construct.call("JSONB?_ARRAY_ELEMENTS(_TEXT)?", "Select the column value from json_each(doc)."),
+            Construct.call("JSONB_EACH_TEXT|JSON_EACH_TEXT", "Select the columns key and value from json_each(doc)."),
             Construct.call("STDDEV(_SAMP)?", "Write stdev."),
             Construct.call("ENCODE", "Write lower(hex(x)), or encode it in the application."),
             Construct.call(

@@ -126,6 +126,8 @@ class PostgresOptionTests {
             SELECT json_agg(t.*) FROM t                            | 2: (t.*                | json_agg(t)
             SELECT extract(year FROM age(at, at)) FROM t           | 2: age(at, at)         | 18 years
             SELECT * FROM jsonb_array_elements('[]')               | 2: jsonb_array_elem    | json_each
+            SELECT * FROM jsonb_each_text('{}')                    | 2: jsonb_each_text     | key and value
+            SELECT id FROM t WHERE at ? 'key'                      | 2: ? 'key'             | IS NOT NULL
             SELECT at + make_interval(weeks := 2) FROM t           | 2: :=                  | =>
             SELECT id FROM t WHERE at[1] = 'a'                     | 2: [1]                 | ->> 0
             SELECT current_schema()                                | 2: current_schema      | 'public'
