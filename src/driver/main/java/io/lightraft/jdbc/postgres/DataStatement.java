@@ -238,6 +238,7 @@ final class DataStatement implements DialectRules, Expressions.Context {
             expressions.jsonTexts.convertWithin(node);
             errors.guard(node);
             toLabel = enums.compare(node);
+            JsonOrder.compare(expressions, node);
         }
         if (node instanceof Call) {
             ordering.translateWithin(node);
@@ -537,7 +538,12 @@ final class DataStatement implements DialectRules, Expressions.Context {
 
     @Override
     public Optional<String> sortKey(Expression value) throws SQLException {
-        return settings.mode.isPostgresql15() ? Optional.of(enums.sortKey(value)) : Optional.empty();
+        return settings.mode.isPostgresql15() ? Optional.of(ordering.sortKey(value)) : Optional.empty();
+    }
+
+    @Override
+    public boolean showsOffsets() {
+        return settings.mode.isPostgresql15();
     }
 
     @Override

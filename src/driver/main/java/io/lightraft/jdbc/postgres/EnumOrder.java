@@ -109,10 +109,4 @@ final class EnumOrder {
         }
         return labels;
     }
-
-    /** Returns the SQL by which a value is sorted. */
-    String sortKey(Expression value) throws SQLException {
-        List<String> labels = labelsOf(List.of(value));
-        return labels.isEmpty() ? out.sql(value) : position(out.sql(value), labels);
-    }
 }

@@ -21,6 +21,7 @@ import io.lightraft.jdbc.syntax.Expression.Row;
 import io.lightraft.jdbc.syntax.Expression.Star;
 import io.lightraft.jdbc.syntax.Expression.Subquery;
 import io.lightraft.jdbc.syntax.Expression.Unary;
+import io.lightraft.jdbc.syntax.Fragment;
 import io.lightraft.jdbc.syntax.Names;
 import io.lightraft.jdbc.syntax.Rewriter;
 import io.lightraft.jdbc.syntax.Span;
@@ -73,6 +74,11 @@ final class Expressions {
         /** Returns the SQL by which a value is sorted, if that may differ from its own. */
         default Optional<String> sortKey(Expression value) throws SQLException {
             return Optional.empty();
+        }
+
+        /** Whether a timestamp with a time zone has its offset when it becomes a text. */
+        default boolean showsOffsets() {
+            return false;
         }
 
         /** See {@link BaseColumns}. */
@@ -265,6 +271,25 @@ final class Expressions {
         return new Value(out.fragment(value), types.of(value));
     }
 
+    /** Returns a value that is about to become a text. It is one already if it has an offset to show. */
+    Value forText(Expression source, Value value) throws SQLException {
+        Optional<ZoneOffset> offset = context.showsOffsets() && value.type().is(Kind.TIMESTAMP)
+                ? offsetOf(context.baseColumn(source))
+                : Optional.empty();
+        if (offset.isEmpty()) {
+            return value;
+        }
+        String shown = offset.get().getId().replace("Z", "+00").replaceFirst(":00$", "");
+        String text = "(" + casts.convert(value, DataType.TEXT) + " || '" + shown + "')";
+        return new Value(new Fragment(text, value.fragment().traits()), DataType.TEXT);
+    }
+
+    /** Returns empty unless the column has a time zone, and the URL's zone always has one offset. */
+    Optional<ZoneOffset> offsetOf(Optional<CreateTable.Column> column) {
+        return column.filter(base -> BaseColumns.limitOf(base).equals(DataType.WITH_ZONE))
+                .flatMap(base -> casts.fixedOffset());
+    }
+
     private void dropSchema(Expression name, String table, String column) throws SQLException {
         String written = tree.source(name);
         if (written.indexOf('.') < written.lastIndexOf('.')) {
@@ -332,7 +357,7 @@ final class Expressions {
             if (types.of(part).is(Kind.BYTES)) {
                 out.replace(part, casts.convert(value(part), type));
             } else if (type.is(Kind.BYTES) || !types.of(part).is(Kind.TEXT, Kind.UNKNOWN)) {
-                out.replace(part, casts.assign(value(part), type));
+                out.replace(part, casts.assign(forText(part, value(part)), type));
             }
         }
         group(operation.left(), "||");
@@ -585,7 +610,7 @@ final class Expressions {
                 && value.text().filter(text -> text.matches("(?s)\\{.+}")).isPresent()) {
             return ArrayFunctions.literal(value.text().orElseThrow(), DataType.ofElements(cast.type()), casts);
         }
-        return casts.cast(value, target);
+        return casts.cast(target.is(Kind.TEXT) ? forText(cast.value(), value) : value, target);
     }
 
     /** Whether a cast of a column to a text changes nothing, but must show in a definition; see {@link #isCastToText}. */

@@ -117,10 +117,10 @@ final class JsonFunctions {
         }
     }
 
-    /** Returns "" unless the column has a time zone, and the URL's zone always has one offset. */
+    /** Returns "" if there is none to show. */
     private static String offsetOf(Invocation call, Optional<CreateTable.Column> column) {
-        return column.filter(base -> BaseColumns.limitOf(base).equals(DataType.WITH_ZONE))
-                .flatMap(base -> call.casts().fixedOffset())
+        return call.expressions()
+                .offsetOf(column)
                 .map(offset -> offset.getId().replace("Z", "+00:00"))
                 .orElse("");
     }

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Translates what puts the rows of a query in order. */
@@ -79,9 +80,23 @@ final class Ordering {
             SortTerm term = terms.get(child);
             if (term != null) {
                 Expression value = term.item().value();
-                out.replace(term.item(), enums.sortKey(value) + direction(term.item(), notNull.holdsFor(value)));
+                out.replace(term.item(), sortKey(value) + direction(term.item(), notNull.holdsFor(value)));
             }
         }
+    }
+
+    /** Returns the SQL by which a value is sorted. */
+    String sortKey(Expression value) throws SQLException {
+        return sortKey(out.sql(value), binding.types().of(value), enums.labelsOf(List.of(value)))
+                .orElse(out.sql(value));
+    }
+
+    /** Returns empty if the value sorts as it is stored. */
+    private static Optional<String> sortKey(String sql, DataType type, List<String> labels) {
+        if (!labels.isEmpty()) {
+            return Optional.of(EnumOrder.position(sql, labels));
+        }
+        return type.is(DataType.Kind.JSON) ? Optional.of(JsonOrder.sortKey(sql)) : Optional.empty();
     }
 
     /** Call it for each node, from the inside out. */
@@ -108,7 +123,14 @@ final class Ordering {
                     .get(0)
                     .span()
                     .through(query.arms().get(query.arms().size() - 1).span());
-            out.replace(arms, "SELECT * FROM (" + out.sql(arms) + ")");
+            List<Names.Column> row = names.columns(query);
+            out.replace(
+                    arms,
+                    "SELECT %s FROM (WITH sorted_rows_(%s) AS (%s) SELECT * FROM sorted_rows_)"
+                            .formatted(
+                                    labeled(row, query.arms().get(0)),
+                                    String.join(", ", numbered(row)),
+                                    out.sql(arms)));
         }
     }
 
@@ -120,25 +142,26 @@ final class Ordering {
         Optional<Select> only = query.arms().size() == 1 && query.arms().get(0) instanceof Select select
                 ? Optional.of(select)
                 : Optional.empty();
-        String sql = only.isPresent()
-                ? valueOf(value, only.get())
-                : SqlNames.quote(column.map(Names.Column::name).orElse(""));
+        String sql = only.isPresent() ? valueOf(value, only.get()) : numbered(position.orElse(0));
         if (!terms.containsKey(value)) {
             return new Key(term, sql, direction(term, /* isNeverNull= */ true));
         }
         List<String> labels = column.isPresent()
                 ? EnumOrder.labelsOf(binding.bases().of(column.get()))
                 : enums.labelsOf(List.of(value));
-        boolean isEnum = !labels.isEmpty() && (only.isPresent() || column.isPresent());
+        DataType type = column.isPresent()
+                ? binding.types().typed(column.get()).type()
+                : binding.types().of(value);
+        Optional<String> computed =
+                only.isPresent() || column.isPresent() ? sortKey(sql, type, labels) : Optional.empty();
         String direction = direction(
                 term,
                 column.isPresent() ? notNull.holdsFor(column.get()) : only.isPresent() && notNull.holdsFor(value));
-        Key key = new Key(term, isEnum ? EnumOrder.position(sql, labels) : sql, direction);
-        out.replace(term, (isEnum ? key.sql : out.sql(value)) + direction);
-        if (isEnum && only.isEmpty()) {
+        out.replace(term, computed.orElse(out.sql(value)) + direction);
+        if (computed.isPresent() && only.isEmpty()) {
             sortedOutside.add(query.span());
         }
-        return key;
+        return new Key(term, computed.orElse(sql), direction);
     }
 
     /** To PostgreSQL, NULL is above all values. */
@@ -185,8 +208,24 @@ final class Ordering {
         throw new IllegalStateException("no item has the column " + position);
     }
 
-    private String labelOf(Names.Column column, Select select) {
-        for (Item item : foldsLabels ? select.items() : List.<Item>of()) {
+    /** A result's own labels may be missing or repeated, so a query around it goes by these names. */
+    private static String numbered(int position) {
+        return "column_" + (position + 1);
+    }
+
+    private static List<String> numbered(List<Names.Column> row) {
+        return IntStream.range(0, row.size()).mapToObj(Ordering::numbered).toList();
+    }
+
+    /** Returns the items that give the numbered columns their labels again. */
+    private String labeled(List<Names.Column> row, Syntax source) {
+        return IntStream.range(0, row.size())
+                .mapToObj(i -> numbered(i) + " AS " + SqlNames.quote(labelOf(row.get(i), source)))
+                .collect(Collectors.joining(", "));
+    }
+
+    private String labelOf(Names.Column column, Syntax source) {
+        for (Item item : foldsLabels && source instanceof Select select ? select.items() : List.<Item>of()) {
             Optional<Name> written = item.alias()
                     .or(() -> item.value() instanceof Reference name ? Optional.of(name.name()) : Optional.empty());
             if (written.filter(name -> name.text().equals(column.name())).isPresent()) {
@@ -203,15 +242,10 @@ final class Ordering {
         for (Expression key : distinct.keys()) {
             keys.add(valueOf(key, select));
         }
-        List<String> columns = new ArrayList<>();
-        StringJoiner labeled = new StringJoiner(", ");
-        for (Names.Column column : names.columns(select)) {
-            columns.add("column_" + (columns.size() + 1));
-            labeled.add("column_" + columns.size() + " AS " + SqlNames.quote(labelOf(column, select)));
-        }
+        List<String> columns = new ArrayList<>(numbered(names.columns(select)));
         if (columns.isEmpty()) {
-            return;
-        } // the node names the missing table
+            return; // the node names the missing table
+        }
         StringBuilder added = new StringBuilder();
         StringJoiner sorted = new StringJoiner(", ", " ORDER BY ", "").setEmptyValue("");
         for (Key key : order) {
@@ -226,7 +260,7 @@ final class Ordering {
                 ("SELECT %s FROM (WITH distinct_rows_(%s, row_) AS (SELECT %s%s, row_number() OVER (%s%s) %s)"
                                 + " SELECT * FROM distinct_rows_) WHERE row_ = 1")
                         .formatted(
-                                labeled,
+                                labeled(names.columns(select), select),
                                 String.join(", ", columns),
                                 out.sql(new Span(distinct.span().end(), endOfItems)),
                                 added,

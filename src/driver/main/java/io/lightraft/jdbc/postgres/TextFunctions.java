@@ -30,8 +30,8 @@ final class TextFunctions {
 
     static void concat(Invocation call) throws SQLException {
         StringJoiner sql = new StringJoiner(", ", call.function() + "(", ")");
-        for (Value part : call.values()) {
-            sql.add(asText(call, part));
+        for (int i = 0; i < call.count(); i++) {
+            sql.add(asText(call, i));
         }
         call.replace(sql.toString());
     }
@@ -46,12 +46,13 @@ final class TextFunctions {
             return;
         }
         for (int i = 1; i < call.count(); i++) {
-            call.expressions().out.replace(call.argument(i), asText(call, call.value(i)));
+            call.expressions().out.replace(call.argument(i), asText(call, i));
         }
     }
 
     /** Unlike a cast, this writes a boolean as one letter. */
-    private static String asText(Invocation call, Value value) throws SQLException {
+    private static String asText(Invocation call, int argument) throws SQLException {
+        Value value = call.expressions().forText(call.argument(argument), call.value(argument));
         String text = call.casts().assign(value, DataType.TEXT);
         return value.type().is(Kind.BOOLEAN) ? "substr(" + text + ", 1, 1)" : text;
     }

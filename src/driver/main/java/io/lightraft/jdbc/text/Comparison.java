@@ -70,7 +70,7 @@ public record Comparison(
         return Optional.of(new Comparison(form, whole, left, "=", isNegated, others));
     }
 
-    boolean isEquality() {
+    public boolean isEquality() {
         return form != Form.BETWEEN && operator.equals("=");
     }
 
