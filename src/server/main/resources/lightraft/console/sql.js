@@ -257,11 +257,12 @@ export default async function sql(root) {
   })
 
   learnNames().then(tables => {
-    if (!editor.getValue()) {
+    const wasEmpty = !editor.getValue()
+    if (wasEmpty) {
       editor.setValue(tables.length ? `SELECT * FROM "${tables[0].replaceAll('"', '""')}" LIMIT 100;\n` : may('write') ? BEGINNING : '')
     }
-    if (!tables.length && editor.getValue() === BEGINNING) {
-      editor.execCommand('selectAll') // so that the first click runs all of it
+    if (wasEmpty || (!tables.length && editor.getValue() === BEGINNING)) {
+      editor.execCommand('selectAll') // so that typing replaces it, and the first click runs all of it
     }
   }).catch(() => {})
 

@@ -70,6 +70,19 @@ class ConsoleSqlTests extends ConsoleCluster {
     }
 
     @Test
+    void typingReplacesTheExampleThatArrivesInAnEmptyEditor() throws Exception {
+        make("CREATE TABLE IF NOT EXISTS example(n)");
+        browser.evaluate("sessionStorage.removeItem('lightraft.sql')");
+        page("sql");
+        browser.see(".CodeMirror", "LIMIT 100");
+
+        browser.type("SELECT 6 * 7 AS answer");
+        browser.pressControlEnter();
+
+        browser.see(".results td", "42");
+    }
+
+    @Test
     void aScriptRunsUntilItsFirstError() throws Exception {
         cluster.http(0).run("DROP TABLE IF EXISTS steps", "CREATE TABLE steps(n)");
         browser.write("INSERT INTO steps VALUES(1);\nINSERT INTO nowhere VALUES(2);\nINSERT INTO steps VALUES(3);");
