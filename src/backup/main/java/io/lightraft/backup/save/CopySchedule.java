@@ -21,10 +21,17 @@ final class CopySchedule {
      */
     record NewestCopy(long index, Instant madeAt, BackupOrigin origin) {}
 
+    /** A copy that was under way before a request may lack what was written since, so it doesn't answer that. */
+    private enum Request {
+        NONE,
+        WAITING,
+        ORDERED
+    }
+
     private final RetrySchedule copying = new RetrySchedule(Duration.ofMinutes(1), Duration.ofHours(1));
     private final RetrySchedule proving = new RetrySchedule(Duration.ofMinutes(10), Duration.ofDays(1));
     private @Nullable NewestCopy newest;
-    private boolean asked;
+    private Request request = Request.NONE;
 
     /** Runs until the last proof is too old. Even an unchanged copy needs new proofs, as a disk may lose data. */
     private Pause proven = Pause.NONE;
@@ -48,13 +55,22 @@ final class CopySchedule {
 
     /** Makes a copy due at once, as when an operator asks for one. */
     void ask() {
-        asked = true;
+        request = Request.WAITING;
         copying.reset();
+    }
+
+    /** Notes that a node has been told to make a new copy. */
+    void copyOrdered() {
+        if (request == Request.WAITING) {
+            request = Request.ORDERED;
+        }
     }
 
     void recordCopy(NewestCopy copy) {
         newest = copy;
-        asked = false;
+        if (request == Request.ORDERED) {
+            request = Request.NONE;
+        }
         proven = Pause.NONE;
         copying.reset();
         proving.reset();
@@ -95,7 +111,7 @@ final class CopySchedule {
         if (last == null) {
             return "the backup has no copy yet";
         }
-        if (asked) {
+        if (request != Request.NONE) {
             return "an operator requested it";
         }
         if (loadIndex > last.index()) {

@@ -328,6 +328,9 @@ final class SavingLeader {
         String folder = progress.branch().folder().toString();
         long leastIndex = Math.max(progress.branchBegins(), progress.loadIndex());
         copies.assign(new CopyOrder(now.toEpochMilli(), folder, leastIndex, provenIndex), status, now);
+        if (provenIndex == CopyOrder.NEW_COPY) {
+            schedule.copyOrdered();
+        }
     }
 
     private void recordResult(Instant now, CopyReport report) {

@@ -59,8 +59,21 @@ class CopyScheduleTests {
         schedule.recordCopy(new NewestCopy(100, NOW, HERE));
         schedule.ask();
         assertThat(reason(NOW, 100)).contains("requested");
+        schedule.copyOrdered();
         schedule.recordCopy(new NewestCopy(100, NOW, HERE));
         assertThat(reason(NOW, 100)).isNull();
+    }
+
+    @Test
+    void aCopyThatWasAlreadyUnderWayDoesNotAnswerARequest() {
+        schedule.copyOrdered();
+        schedule.ask();
+        schedule.recordCopy(new NewestCopy(101, NOW, HERE));
+        assertThat(reason(NOW, 102)).contains("requested");
+
+        schedule.copyOrdered();
+        schedule.recordCopy(new NewestCopy(102, NOW, HERE));
+        assertThat(reason(NOW, 102)).isNull();
     }
 
     @Test
