@@ -26,7 +26,7 @@ final class PostgresComparison {
                     Application ours = new Application("Lightraft", lightraft.recommendedUrl());
                     Application concurrent =
                             new Application("`begin=concurrent`", lightraft.url() + "?begin=concurrent");
-                    Application byDefault = new Application("default mode", lightraft.url())) {
+                    Application byDefault = new Application("no options", lightraft.url())) {
                 List<Application> otherModes = List.of(concurrent, byDefault);
                 ours.createTables();
                 theirs.createTables();
