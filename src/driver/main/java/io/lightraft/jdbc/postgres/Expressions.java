@@ -44,7 +44,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Rewrites the expressions that SQLite would read differently: LIKE, casts, arithmetic on dates and decimals, the
@@ -210,8 +209,7 @@ final class Expressions {
     /** Returns the values that a node compares, or none. */
     private static List<Expression> sides(Syntax node) {
         return Comparison.of(node)
-                .map(comparison -> Stream.concat(Stream.of(comparison.left()), comparison.others().stream())
-                        .toList())
+                .map(Comparison::sides)
                 .orElse(node instanceof In in ? List.of(in.value()) : List.of());
     }
 

@@ -9,7 +9,6 @@ import java.sql.SQLException;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Compares JSON by its value. It is stored as the text that the program gave, in which 10 comes before 2. */
 final class JsonOrder {
@@ -22,7 +21,7 @@ final class JsonOrder {
         return "((" + json + ") ->> '$')";
     }
 
-    /** Converts the sides of a comparison with JSON, unless an index has them. Call it before that is rewritten. */
+    /** Converts the sides of a comparison with JSON, unless an index has it. Call it before that is rewritten. */
     static void compare(Expressions expressions, Syntax node) throws SQLException {
         Comparison comparison = Comparison.of(node).orElse(null);
         if (comparison == null
@@ -30,17 +29,24 @@ final class JsonOrder {
                 || (node instanceof Expression.Binary search && ArrayFunctions.isSearch(search))) {
             return;
         }
-        List<Expression> sides = Stream.concat(Stream.of(comparison.left()), comparison.others().stream())
-                .toList();
+        List<Expression> sides = comparison.sides();
         if (!expressions.types.oneOf(sides).type().is(Kind.JSON)
                 || sides.stream().anyMatch(side -> side.isLiteral(Expression.Literal.Kind.NULL))
-                || expressions.context.mayBeIndexed(comparison.whole())
-                || (comparison.isEquality() && expressions.context.mayBeIndexed(comparison.left()))) {
+                || expressions.context.mayBeIndexed(comparison.whole())) {
             return;
         }
         for (Expression side : sides) {
             String json = expressions.out.sql(side);
-            expressions.out.replace(side, comparison.isEquality() ? "json(" + json + ")" : sortKey(json));
+            if (!comparison.isEquality()) {
+                expressions.out.replace(side, sortKey(json));
+            } else if (!isMinified(side)) {
+                expressions.out.replace(side, "json(" + json + ")");
+            }
         }
+    }
+
+    /** The result of {@code ->} has no spaces already, so it stays as an index has it. */
+    private static boolean isMinified(Expression json) {
+        return json.bare() instanceof Expression.Binary part && part.operator().equals("->");
     }
 }

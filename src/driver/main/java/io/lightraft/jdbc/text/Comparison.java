@@ -13,6 +13,7 @@ import io.lightraft.jdbc.syntax.Span;
 import io.lightraft.jdbc.syntax.Syntax;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A place where a statement compares one value, or a row of them, with others.
@@ -68,6 +69,11 @@ public record Comparison(
     private static Optional<Comparison> of(
             Form form, Expression whole, Expression left, boolean isNegated, List<Expression> others) {
         return Optional.of(new Comparison(form, whole, left, "=", isNegated, others));
+    }
+
+    /** Returns the left value and then the others. */
+    public List<Expression> sides() {
+        return Stream.concat(Stream.of(left), others.stream()).toList();
     }
 
     public boolean isEquality() {

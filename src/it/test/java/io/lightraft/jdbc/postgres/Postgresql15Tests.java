@@ -145,6 +145,19 @@ class Postgresql15Tests {
     }
 
     @Test
+    void anEqualityWithAPartOfJsonKeepsItsIndex() {
+        db.execute("CREATE TABLE t(id int, doc jsonb); CREATE INDEX part ON t((doc -> 'o'))");
+
+        for (String condition : List.of("doc -> 'o' = '[1, 2]'", "'1' = (doc -> 'o')", "doc -> 'o' IN ('1', '2')")) {
+            assertThat(db.query(
+                            "EXPLAIN QUERY PLAN SELECT * FROM t WHERE " + condition,
+                            (row, number) -> row.getString("detail")))
+                    .as(condition)
+                    .anyMatch(step -> step.contains("USING INDEX part"));
+        }
+    }
+
+    @Test
     void errorsOfRowsHavePostgresqlsStates() {
         Map.of(
                         "SELECT 1 / 0",
