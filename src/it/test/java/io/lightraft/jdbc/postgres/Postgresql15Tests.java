@@ -308,6 +308,16 @@ class Postgresql15Tests {
     }
 
     @Test
+    void theManualsCollationSortsNamesAsPeopleExpect() {
+        db.execute("CREATE TABLE t(name text); INSERT INTO t VALUES ('Émile'), (NULL), ('anna'), ('Zoe')");
+
+        assertThat(db.queryForList("SELECT name FROM t ORDER BY name", String.class))
+                .containsExactly("Zoe", "anna", "Émile", null);
+        assertThat(db.queryForList("SELECT name FROM t ORDER BY name COLLATE UNICODE_NOCASE", String.class))
+                .containsExactly("anna", "Émile", "Zoe", null);
+    }
+
+    @Test
     void theManualsTriggerWorks() throws IOException {
         String manual = Files.readString(Path.of("docs/postgresql.md"));
         db.execute(manual.substring(manual.indexOf("## Writing a trigger")).split("```(sql)?", 3)[1]);
