@@ -7,6 +7,7 @@ import io.lightraft.cluster.fixture.NcClient;
 import io.lightraft.jdbc.OneNode;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -43,6 +44,22 @@ final class Reader implements AutoCloseable {
                 || CURL.matcher(example.code()).find();
     }
 
+    /** Returns the script for the tables that a page takes for granted. It needn't exist. */
+    static Path givenTables(Path page) {
+        return Path.of(
+                "src/it/test/resources/manual", page.getFileName().toString().replace(".md", ".sql"));
+    }
+
+    void createGivenTables(Path page) throws Exception {
+        if (Files.exists(givenTables(page))) {
+            run(SqlStatement.split(Files.readString(givenTables(page))), Example.NC);
+        }
+    }
+
+    int httpPort() {
+        return node.httpPort;
+    }
+
     /** @param doors for its plain SQL; a transcript and a curl command have their own */
     void run(Example example, List<String> doors) throws Exception {
         for (String door : doors) {
@@ -54,7 +71,7 @@ final class Reader implements AutoCloseable {
         }
     }
 
-    void run(List<SqlStatement> statements, String door) throws Exception {
+    private void run(List<SqlStatement> statements, String door) throws Exception {
         if (door.equals(Example.NC)) {
             try (NcClient nc = new NcClient(node.ncPort)) {
                 for (SqlStatement statement : statements) {

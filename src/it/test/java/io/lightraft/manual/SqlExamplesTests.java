@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,12 +18,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs the SQL of each page on a new node, with the URL that the page gives. Where it gives none, a reader may have the
- * recommended URL or nc, so the example must work with both. Tables that a page takes for granted are in {@link #GIVEN}.
+ * recommended URL or nc, so the example must work with both.
  */
 @Tag("thorough")
 class SqlExamplesTests {
 
-    private static final Path GIVEN = Path.of("src/it/test/resources/manual");
     private static final String RECOMMENDED = "compatibility=postgresql-15";
 
     @TempDir
@@ -80,15 +78,14 @@ class SqlExamplesTests {
 
     private void run(Path page, List<Example> examples, String defaultDoor) throws Exception {
         try (Reader reader = new Reader(directory)) {
-            Path given = GIVEN.resolve(page.getFileName().toString().replace(".md", ".sql"));
-            if (Files.exists(given)) {
-                reader.run(SqlStatement.split(Files.readString(given)), Example.NC);
-            }
+            reader.createGivenTables(page);
             SoftAssertions softly = new SoftAssertions();
             for (Example example : tablesFirst(examples)) {
                 List<String> doors = example.doors().isEmpty() ? List.of(defaultDoor) : example.doors();
                 softly.assertThatCode(() -> reader.run(example, doors))
-                        .as("%s with %s; if it needs a table, create that in %s", example, doors, given)
+                        .as(
+                                "%s with %s; if it needs a table, create that in %s",
+                                example, doors, Reader.givenTables(page))
                         .doesNotThrowAnyException();
             }
             softly.assertAll();
