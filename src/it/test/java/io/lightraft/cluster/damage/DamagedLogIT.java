@@ -1,8 +1,11 @@
 package io.lightraft.cluster.damage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.lightraft.cluster.fixture.ClusterFiles;
+import io.lightraft.cluster.fixture.LocalCluster;
+import io.lightraft.cluster.fixture.OfflineCommand;
 import io.lightraft.cluster.fixture.ProcessCluster;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -38,6 +41,51 @@ class DamagedLogIT {
             cluster.http(0).run("INSERT INTO t VALUES('next')");
             assertEveryNodeHasRows(cluster, 2);
             assertThat(cluster.said()).contains("was damaged after it was stored");
+        } finally {
+            cluster.destroy();
+        }
+    }
+
+    /** The others can't know whether the empty node had the lost entry, and so whether it was acknowledged. */
+    @Test
+    void aDamagedLogBesideAnEmptyNodeWaitsForRecover(@TempDir Path directory) throws Exception {
+        ProcessCluster cluster = new ProcessCluster(directory);
+        try {
+            cluster.startAll();
+            int damaged = cluster.leader();
+            int sound = cluster.others(damaged)[0];
+            int empty = cluster.others(damaged)[1];
+            cluster.http(damaged).run("CREATE TABLE t(v)", "INSERT INTO t VALUES('first')");
+            assertEveryNodeHasRows(cluster, 1);
+            cluster.node(sound).kill();
+            cluster.node(empty).kill();
+            assertThat(cluster.http(damaged)
+                            .execute("3s", "INSERT INTO t VALUES('" + VALUE + "')")
+                            .text())
+                    .contains("outcome unknown");
+            cluster.node(damaged).kill();
+            eraseFromValueOn(cluster.files.log(damaged).resolve("0000000000000001.log"));
+            cluster.files.remove("lightraft-" + empty + ".*");
+            cluster.start(sound);
+            cluster.start(empty);
+            cluster.start(damaged);
+            for (int node = 0; node < ClusterFiles.NODES; node++) {
+                cluster.node(node).awaitStarted();
+            }
+
+            await().atMost(LocalCluster.TIMEOUT)
+                    .untilAsserted(() -> assertThat(cluster.http(sound)
+                                    .execute("5s", "INSERT INTO t VALUES('refused')")
+                                    .text())
+                            .contains("no leader", "2 of 3 voters reachable", "which has no data", "see recover"));
+
+            for (int node = 0; node < ClusterFiles.NODES; node++) {
+                cluster.node(node).kill();
+            }
+            OfflineCommand recovered = OfflineCommand.run(cluster.files, sound, "recover", "--yes");
+            assertThat(recovered.exitCode()).as(recovered.errors()).isZero();
+            cluster.start(sound).awaitReady();
+            assertThat(cluster.http(sound).rows("SELECT v FROM t")).containsExactly("first");
         } finally {
             cluster.destroy();
         }
