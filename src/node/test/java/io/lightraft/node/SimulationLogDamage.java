@@ -17,7 +17,8 @@ final class SimulationLogDamage {
 
     void beforeStart(long node, SimulatedFiles files) {
         // With a second bad machine, or after it has committed alone, no copy of an entry may be left.
-        boolean othersAreSound = !world.plan.emptied() && !world.poison.isThere();
+        boolean othersAreSound =
+                !world.plan.emptied() && !world.losses.isAnotherLacking(node) && !world.poison.isThere();
         boolean hasCopies = othersAreSound && !world.invariants.hasBeenTheOnlyVoter(node);
         if (node == victim && hasCopies && random.nextInt(4) > 0 && files.flipBitOfLastBatch(random)) {
             world.tally.count(SimulationTally.Kind.LOG_BITS_FLIPPED, 1);

@@ -66,6 +66,12 @@ final class SimulationLosses {
         }
     }
 
+    /** Whether another node may be without data. To the cluster, one that never had any looks like one that lost it. */
+    boolean isAnotherLacking(long id) {
+        look();
+        return lacking.stream().anyMatch(other -> other != id);
+    }
+
     /** Whether every node that lost its data is a voter again. */
     boolean areMadeGood() {
         look();
