@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 record Example(Path page, int line, String language, String code, List<String> doors) {
 
     static final String NC = "nc";
+    static final String RECOMMENDED = "compatibility=postgresql-15";
 
     private static final Pattern BLOCK = Pattern.compile(
             "(?ms)^(?: *<!-- (?:runs with: ([^\\n]+)|(not run): [^\\n]+) -->\\s+)?( *```(\\w*)\\n)(.*?)^ *```$");

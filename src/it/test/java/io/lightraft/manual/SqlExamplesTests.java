@@ -23,8 +23,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("thorough")
 class SqlExamplesTests {
 
-    private static final String RECOMMENDED = "compatibility=postgresql-15";
-
     @TempDir
     Path directory;
 
@@ -33,7 +31,7 @@ class SqlExamplesTests {
         for (Path page : Example.pages()) {
             List<Example> examples = Example.of(page);
             if (examples.stream().anyMatch(Reader::canRun)) {
-                runs.add(Arguments.of(page, RECOMMENDED));
+                runs.add(Arguments.of(page, Example.RECOMMENDED));
             }
             if (examples.stream()
                     .anyMatch(example ->
@@ -73,7 +71,8 @@ class SqlExamplesTests {
                 """);
 
         assertThat(examples).extracting(Example::line).containsExactly(5, 9, 14);
-        assertThatThrownBy(() -> run(page, examples, RECOMMENDED)).hasMessageContainingAll("new.md:9", "new.md:14");
+        assertThatThrownBy(() -> run(page, examples, Example.RECOMMENDED))
+                .hasMessageContainingAll("new.md:9", "new.md:14");
     }
 
     private void run(Path page, List<Example> examples, String defaultDoor) throws Exception {
