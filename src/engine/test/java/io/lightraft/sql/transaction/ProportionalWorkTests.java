@@ -46,6 +46,9 @@ class ProportionalWorkTests {
     /** Loading the private schema reads {@code sqlite_schema} a few times, where SQLite alone reads it once. */
     private static final int SCANS_PER_LOAD = 8;
 
+    /** Each side lists a new schema once, when a statement first needs it. That takes more steps than one read by SQLite. */
+    private static final int SCANS_PER_SCHEMA = 2;
+
     /** Steps are reported in thousands, for each prepared statement. */
     private static final int UNCOUNTED_STEPS = 5_000;
 
@@ -97,10 +100,11 @@ class ProportionalWorkTests {
         assertThat(many.statements() - few.statements())
                 .as("statements, " + where)
                 .isLessThanOrEqualTo(many.schemaLoads() * moreTables);
+        long scans = many.schemaLoads() * SCANS_PER_LOAD + (phase == Phase.WARM ? 0 : SCANS_PER_SCHEMA);
         assertThat(many.steps() - few.steps())
                 .as("steps, " + where)
                 .isLessThanOrEqualTo(RUNS_PER_STATEMENT * (large.plainSteps - small.plainSteps)
-                        + many.schemaLoads() * SCANS_PER_LOAD * (large.stepsOfLoad - small.stepsOfLoad)
+                        + scans * (large.stepsOfLoad - small.stepsOfLoad)
                         + UNCOUNTED_STEPS);
     }
 
