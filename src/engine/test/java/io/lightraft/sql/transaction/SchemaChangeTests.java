@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Every kind of DDL, sent in every way, meets an open READ COMMITTED transaction for every way of using a table. It must
@@ -143,6 +144,20 @@ class SchemaChangeTests {
                     .as("the database after %s", change)
                     .isEqualTo(oneAfterAnother(way, change, awaited, others));
         });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"CREATE INDEX fresh ON item(spare)", "ALTER TABLE item ADD COLUMN size", "DROP TABLE item"})
+    void aChangeThatIsRefusedForAStaleSnapshotLeavesItsTableFree(String change) {
+        try (ScriptedLeader leader = newLeader()) {
+            Client migration = leader.client("BEGIN", "SELECT * FROM history");
+            leader.client("INSERT INTO history VALUES(1)");
+
+            assertThat(migration.ask(change)).startsWith(Answer.CONFLICT);
+
+            assertThat(leader.client(READ_COMMITTED).ask("SELECT stock FROM item WHERE id = 1 FOR UPDATE NOWAIT"))
+                    .isEqualTo("[stock] => 1");
+        }
     }
 
     private List<String> together(Way way, Change change, List<Use> awaited, List<Use> others) {

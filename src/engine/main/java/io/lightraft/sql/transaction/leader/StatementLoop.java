@@ -149,9 +149,7 @@ final class StatementLoop {
     }
 
     private void answer(StatementResult result) {
-        if (result instanceof StatementResult.Failed
-                && record.locksRows()
-                && RedefinedTables.isDefinition(statements.nextText())) {
+        if (result instanceof StatementResult.Failed && RedefinedTables.isDefinition(statements.nextText())) {
             transaction.locker().releaseAfter(firstLockMark);
         }
         statements.answer(result);
