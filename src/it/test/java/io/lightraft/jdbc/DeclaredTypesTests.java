@@ -473,6 +473,27 @@ class DeclaredTypesTests extends StatementFixture {
     }
 
     @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "coalesce(v, ?) IN (made, '2026-03-02')",
+                "coalesce(v, ?) IN (made, day)",
+                "coalesce(v, ?) BETWEEN made AND '2026-03-02'",
+                "coalesce(v, ?) BETWEEN made AND day",
+                "CASE coalesce(v, ?) WHEN made THEN 0 WHEN '2026-03-02' THEN 1 END"
+            })
+    void aValueThatStandsInForADateStaysOneBesideATimestamp(String condition) throws SQLException {
+        create("DATE, day DATE DEFAULT '2026-03-02', made TIMESTAMP DEFAULT '2026-03-01 10:00:00.000'");
+        String update = "UPDATE t SET id = id + 1 WHERE " + condition;
+
+        for (String sql : withParameterAndLiteral(List.of(update), "2026-03-02")) {
+            run(sql, "2026-03-02");
+        }
+        run(update, LocalDate.of(2026, 3, 2));
+
+        assertThat(query("SELECT id || '' FROM t")).isEqualTo("4");
+    }
+
+    @ParameterizedTest
     @CsvSource({"DATE, 0", "BOOLEAN, N", "TIMESTAMP, 1900-01-01"})
     void nullifSeesTheTextThatItDrops(String type, String text) throws SQLException {
         create(type);

@@ -342,7 +342,11 @@ final class TypedComparisons {
         Side side = position.get(row);
         // A list of many values meets only the first, and must not cost the square of their number.
         List<Side> met = row == 0 ? position : List.of(position.get(0), side);
-        return withoutError(row, position, convertConstants(side, sharedColumn(met)));
+        // The relations expect a side's values in the form of its own column, such as a date beside a timestamp.
+        Optional<TableColumn> column = sharedColumn(List.of(side))
+                .filter(own -> own.type().hasTextForm())
+                .or(() -> sharedColumn(met));
+        return withoutError(row, position, convertConstants(side, column));
     }
 
     /** Returns how a computed decimal can equal the amounts that it meets, or else the given conversion. */
