@@ -21,8 +21,11 @@ final class JavaExample {
 
     private JavaExample() {}
 
-    /** Returns a loader for its classes. They, and the example's data folder, go into the directory. */
-    static URLClassLoader compile(Example example, Path directory) throws IOException {
+    /**
+     * Returns a loader for its classes. They, and the example's data folder, go into the directory. The loader must stay
+     * open, as closing it would close the jars that it has read resources from, which other tests share.
+     */
+    static ClassLoader compile(Example example, Path directory) throws IOException {
         String data = directory.resolve("embedded").toUri().toString();
         String source = wholeFile(example.code()
                 .replace("{ … }", "{}")

@@ -10,7 +10,6 @@ import io.lightraft.jdbc.OneNode;
 import io.lightraft.jdbc.spring.ChangeListenersAutoConfiguration;
 import java.io.IOException;
 import java.lang.reflect.Method;
-import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
@@ -68,7 +67,7 @@ class JavaExamplesTests {
     @ParameterizedTest
     @MethodSource("examples")
     void everyExampleCompiles(Example example) {
-        assertThatCode(() -> JavaExample.compile(example, directory).close()).doesNotThrowAnyException();
+        assertThatCode(() -> JavaExample.compile(example, directory)).doesNotThrowAnyException();
     }
 
     @Test
@@ -233,8 +232,8 @@ class JavaExamplesTests {
                 .filter(example -> example.code().contains(phrase))
                 .toList();
         assertThat(found).as("the examples with %s", phrase).hasSize(1);
-        try (URLClassLoader classes = JavaExample.compile(found.get(0), directory);
-                OneNode node = new OneNode(directory);
+        ClassLoader classes = JavaExample.compile(found.get(0), directory);
+        try (OneNode node = new OneNode(directory);
                 Connection connection = node.connect("?" + Example.RECOMMENDED);
                 Statement statement = connection.createStatement()) {
             statement.execute(tables);
