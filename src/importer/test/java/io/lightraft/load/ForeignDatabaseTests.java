@@ -322,16 +322,6 @@ class ForeignDatabaseTests extends ForeignDatabaseTestSupport {
         assertThat(sql.rows("SELECT b FROM g")).containsExactly(List.of(1L), List.of(0L));
     }
 
-    /** Nodes of the previous release stop at a schema with LIKE in an index. */
-    @Test
-    void likeWaitsUntilAllNodesAreUpgraded() throws Exception {
-        Path file = file("CREATE INDEX i ON t(b) WHERE b LIKE 'x%'");
-        ForeignDatabase database = new ForeignDatabase(file, new Session(), ClusterLimits.DEFAULT, new Rules(3));
-        assertThatThrownBy(() -> database.prepare(false))
-                .hasMessageContaining("its schema has LIKE in an index or a generated column")
-                .hasMessageContaining("Upgrade all nodes first");
-    }
-
     @Test
     void aResentWriteRunsAgainAfterItsDatabaseWasReplaced() throws Exception {
         Path file = file();

@@ -41,7 +41,7 @@ class HeavySchemaTests {
     }
 
     private static List<String> prepare(Path file) {
-        return new ForeignDatabase(file, new Session(), ClusterLimits.DEFAULT, new Rules(4)).prepare(false);
+        return new ForeignDatabase(file, new Session(), ClusterLimits.DEFAULT, Rules.NEWEST).prepare(false);
     }
 
     @Test

@@ -125,13 +125,12 @@ class CommitWithoutReplayTests {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            10 | SELECT 1                                         | -2
-            10 | %s; UPDATE parent SET n = 7 WHERE id = 2; COMMIT | -2
-            10 | UPDATE parent SET n = 7 WHERE id = 2             | -1
-            9  | SELECT 1                                         | -1
+            SELECT 1                                         | -2
+            %s; UPDATE parent SET n = 7 WHERE id = 2; COMMIT | -2
+            UPDATE parent SET n = 7 WHERE id = 2             | -1
             """)
-    void itsBaseSaysWhetherAWriteWithoutLocksCameBetween(int rules, String others, long base) {
-        try (ScriptedLeader leader = new ScriptedLeader(directory.resolve("leader"), rules)) {
+    void itsBaseSaysWhetherAWriteWithoutLocksCameBetween(String others, long base) {
+        try (ScriptedLeader leader = new ScriptedLeader(directory.resolve("leader"))) {
             leader.create("CREATE TABLE parent(id INTEGER PRIMARY KEY, n)", "INSERT INTO parent VALUES(1, 0), (2, 0)");
             Client client = leader.client(BEGIN, "UPDATE parent SET n = 1 WHERE id = 1");
             leader.client(others.formatted(BEGIN).split("; "));

@@ -92,7 +92,7 @@ class FallbackTests {
     @Test
     void aWriteThatExceedsTheLimitsOfATransactionIsReportedWithItsCause() {
         TransactionLimits small = new TransactionLimits(60_000, 5_000, 3_600_000, 300_000, 10_000);
-        try (ScriptedLeader leader = new ScriptedLeader(directory.resolve("db"), Rules.NEWEST.version(), small)) {
+        try (ScriptedLeader leader = new ScriptedLeader(directory.resolve("db"), small)) {
             leader.create(SCHEMA);
             assertFallsBack(leader, FallbackCause.TOO_MANY_BYTES, "UPDATE t SET v = zeroblob(20000)");
             leader.server.rowLocks().setMaxRecordBytes(-1);
@@ -152,14 +152,6 @@ class FallbackTests {
                     .isEqualTo("0");
             assertThat(leader.server.stats().fallbacks().total(FallbackCause.DISK_SPACE))
                     .isOne();
-        }
-    }
-
-    @Test
-    void aWriteThatOlderRulesCannotLogIsReportedWithItsCause() {
-        try (ScriptedLeader leader = new ScriptedLeader(directory.resolve("db"), 8)) {
-            leader.create(SCHEMA[0], SCHEMA[1]);
-            assertFallsBack(leader, FallbackCause.OLD_RULES, "UPDATE t SET v = zeroblob(300000)");
         }
     }
 

@@ -1,20 +1,13 @@
 package io.lightraft.sql.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.lightraft.node.api.state.StateMachine.AppliedPosition;
-import io.lightraft.raft.api.ConfState;
 import io.lightraft.sql.SingleNode;
 import io.lightraft.sql.apply.FeedText;
-import io.lightraft.sql.command.Command;
-import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.feed.Position;
 import io.lightraft.sql.feed.StoredChanges;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -24,8 +17,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The change feed's pragmas, and watched tables, as sessions see them within and outside transactions. */
 class FeedSessionTests {
-
-    private static final Duration LONG = Duration.ofSeconds(30);
 
     @TempDir
     Path directory;
@@ -171,28 +162,5 @@ class FeedSessionTests {
                 .containsExactly("mail");
         client.run("PRAGMA consumed='mail 0.00000000 -'");
         assertThat(FeedText.read(node.machine, StoredChanges::consumers)).isEmpty();
-    }
-
-    @Test
-    void beginsWithVersion5OfTheRules() {
-        node.close();
-        node = new SingleNode(directory.resolve("mixed"), 2);
-        node.machine.bootstrap(new AppliedPosition(0, 0, ConfState.ofVoters(List.of(1L)), List.of()));
-        node.propose(CommandCodec.encode(new Command.RaiseRules(4)), LONG);
-        client = client().run("CREATE TABLE t(id INTEGER PRIMARY KEY, v)");
-
-        for (String pragma : List.of("watch='t'", "watch", "unwatch='t'", "consumed='mail - 0.00000000'")) {
-            assertThat(client.ask("PRAGMA " + pragma)).contains("needs version 5 of the rules");
-        }
-        assertThatThrownBy(() -> node.database.commands().changeSettings(Map.of("changeBytes", 1L << 20), LONG))
-                .hasMessageContaining("needs version 5 of the rules");
-
-        node.propose(CommandCodec.encode(new Command.RaiseRules(5)), LONG);
-        node.database.commands().changeSettings(Map.of("changeBytes", 1L << 33), LONG);
-        assertThat(node.database.commands().settings())
-                .containsEntry("changeBytes", 1L << 33)
-                .containsEntry("changeKeepMs", 3_600_000L);
-        assertThat(changesOf("PRAGMA watch='t'", "INSERT INTO t VALUES(1, 2)"))
-                .containsExactly("t reset.", "t c (1,2).");
     }
 }

@@ -47,12 +47,6 @@ class GeneratedTransactionTests {
         playSeeds(subject, 12, Participants.MIXED);
     }
 
-    @ParameterizedTest
-    @MethodSource("subjects")
-    void theSameHoldsUnderRulesWithoutWriteSets(Subject subject) throws SQLException {
-        playSeeds(subject, 10, Participants.BEFORE_WRITE_SETS);
-    }
-
     @Test
     void theSameSeedGivesTheSameHistory() throws SQLException {
         for (long seed : Seeds.upTo(100)) {

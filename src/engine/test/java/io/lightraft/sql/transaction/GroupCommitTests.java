@@ -107,16 +107,6 @@ class GroupCommitTests {
     }
 
     @Test
-    void groupsHaveOneMemberUnderVersion4OfTheRules() {
-        leader.close();
-        leader = new ScriptedLeader(directory.resolve("older.sqlite"), 4);
-        leader.create(TABLE);
-
-        assertThat(leader.commitTogether(inserting(1), inserting(2))).containsExactly(OK, OK);
-        assertThat(groups()).containsExactly(1, 1);
-    }
-
-    @Test
     void aViolatedDeferredKeyFailsOnlyItsOwnTransaction() {
         leader.client("CREATE TABLE late(t REFERENCES t DEFERRABLE INITIALLY DEFERRED)");
         leader.client("CREATE TABLE early(t REFERENCES t)");

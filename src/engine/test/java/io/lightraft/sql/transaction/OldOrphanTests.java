@@ -89,15 +89,6 @@ class OldOrphanTests {
         assertThat(commits(schema(""), List.of(write), /* isOvertaken= */ true)).isTrue();
     }
 
-    @Test
-    void underRules9ItIsStillRefused() {
-        try (ScriptedLeader leader = new ScriptedLeader(directory.resolve("db"), 9)) {
-            leader.client(schema("").toArray(String[]::new));
-            assertThat(leader.client(BEGIN, "UPDATE tagged SET tag = 2").commit())
-                    .contains("no longer fit");
-        }
-    }
-
     /** @param isOvertaken whether a write without locks comes first, so that the nodes have to check all keys */
     private boolean commits(List<String> schema, List<String> statements, boolean isOvertaken) {
         try (ScriptedLeader leader = new ScriptedLeader(directory.resolve("db" + ++files))) {

@@ -95,14 +95,6 @@ enum PlantedRowLockBug {
             "false",
             "virtual tables"),
 
-    // Old rules
-    ROWS_BY_KEY_SET_OFF_TRIGGERS(
-            "transaction/replay/OldRules.java",
-            "writes.stream().allMatch(KeyedWrite::isPlain)",
-            "true",
-            "triggers that count",
-            Participants.BEFORE_WRITE_SETS),
-
     // Waits
     A_DEADLOCK_ALSO_ENDS_THE_WAITER(
             "transaction/leader/LockWaits.java",

@@ -52,11 +52,7 @@ class RehearsalTests {
     Path directory;
 
     private ScriptedLeader leader(String name) {
-        return leader(name, Rules.NEWEST.version());
-    }
-
-    private ScriptedLeader leader(String name, int rules) {
-        ScriptedLeader leader = new ScriptedLeader(directory.resolve(name), rules);
+        ScriptedLeader leader = new ScriptedLeader(directory.resolve(name));
         leader.create(
                 "CREATE TABLE t(n INTEGER PRIMARY KEY, twice, sparse, name TEXT COLLATE NOCASE, spare)",
                 "WITH c(i) AS (SELECT 0 UNION ALL SELECT i + 1 FROM c LIMIT 10000) INSERT INTO t"
@@ -68,10 +64,12 @@ class RehearsalTests {
     @Test
     void answersAndSchemaAreThoseOfATrialWithTheLock() {
         try (ScriptedLeader rehearsing = leader("rehearsing");
-                ScriptedLeader locking = leader("locking", /* rules= */ 7)) {
+                ScriptedLeader locking = leader("locking")) {
             for (List<String> statements : List.of(SUCCEEDING, FAILING)) {
                 for (String sql : statements) {
-                    String expected = locking.client().ask(sql);
+                    Client holder = locking.client("BEGIN IMMEDIATE");
+                    String expected = holder.ask(sql);
+                    holder.run("COMMIT");
 
                     assertThat(expected.startsWith(Answer.FAILED)).as(sql).isEqualTo(FAILING.contains(sql));
                     assertThat(new Client(rehearsing.follower).ask(sql)).as(sql).isEqualTo(expected);

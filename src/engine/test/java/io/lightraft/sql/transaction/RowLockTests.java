@@ -107,47 +107,8 @@ class RowLockTests {
     }
 
     @Test
-    void keysOfTriggersStayWhileANodeMayNotKnowWriteSets() {
-        try (ScriptedLeader leader = new ScriptedLeader(directory.resolve("leader.sqlite"), 8)) {
-            leader.create(
-                    TABLE,
-                    "CREATE TABLE audit(what)",
-                    "CREATE TRIGGER logged AFTER INSERT ON item BEGIN INSERT INTO audit VALUES(new.stock); END");
-            Client other = leader.client(BEGIN, "INSERT INTO item(stock) VALUES(2)");
-            Client reader = leader.client(BEGIN, "INSERT INTO item(stock) VALUES(1)");
-            assertThat(reader.rows("SELECT rowid FROM audit")).isEqualTo("2");
-
-            reader.run("COMMIT");
-
-            assertThat(other.run("COMMIT").rows("SELECT rowid, what FROM audit"))
-                    .isEqualTo("1:2 2:1");
-        }
-    }
-
-    @Test
-    void underEvenOlderRulesAWriteWithTriggersTakesTheWriteLock() {
-        try (ScriptedLeader leader = new ScriptedLeader(directory.resolve("leader.sqlite"), 7)) {
-            leader.create(
-                    TABLE,
-                    "CREATE TABLE audit(what)",
-                    "CREATE TRIGGER logged AFTER INSERT ON item BEGIN INSERT INTO audit VALUES(new.stock); END");
-            Client first = leader.client(BEGIN, "INSERT INTO item(stock) VALUES(2)");
-            assertThat(first.holdsLock()).isTrue();
-            Client second = leader.client(BEGIN);
-            CompletableFuture<String> waiting = leader.start(() -> second.ask("INSERT INTO item(stock) VALUES(1)"));
-
-            first.run("COMMIT");
-
-            assertThat(waiting.join()).startsWith("changed 1");
-            assertThat(second.run("COMMIT").rows("SELECT rowid, what FROM audit"))
-                    .isEqualTo("1:2 2:1");
-        }
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {7, 8, 9})
-    void lockedRowsAreCheckedWhenTheirHolderTakesTheWriteLock(int rules) {
-        try (ScriptedLeader leader = new ScriptedLeader(directory.resolve("leader.sqlite"), rules)) {
+    void lockedRowsAreCheckedWhenTheirHolderTakesTheWriteLock() {
+        try (ScriptedLeader leader = new ScriptedLeader(directory.resolve("leader.sqlite"))) {
             leader.create(TABLE, "INSERT INTO item VALUES(1, 5)");
             Client holder = leader.client(BEGIN, "SELECT stock FROM item WHERE id = 1 FOR UPDATE");
             leader.client("UPDATE item SET stock = 0");
@@ -444,16 +405,6 @@ class RowLockTests {
                     .containsOnlyOnce("'u'")
                     .contains("\"stock\":77")
                     .doesNotContain("'d'");
-        }
-    }
-
-    @Test
-    void theModeIsRefusedWhileAnOlderNodeCouldLead() {
-        try (ScriptedLeader leader = new ScriptedLeader(directory.resolve("leader.sqlite"), 6)) {
-            Client client = leader.client(TABLE, AUTO_COMMIT);
-            for (String sql : List.of("INSERT INTO item VALUES(1, 1)", BEGIN, "INSERT INTO item VALUES(1, 1)")) {
-                assertThat(client.askBriefly(sql)).startsWith("failed UPGRADE_PENDING");
-            }
         }
     }
 }

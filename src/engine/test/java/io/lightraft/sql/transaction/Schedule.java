@@ -87,7 +87,7 @@ record Schedule(String file, String name, List<Line> lines) {
     }
 
     void play(Path database) {
-        try (ScriptedLeader leader = new ScriptedLeader(database, Rules.NEWEST.version(), LIMITS)) {
+        try (ScriptedLeader leader = new ScriptedLeader(database, LIMITS)) {
             leader.time.stop();
             leader.create();
             Player player = new Player(leader);

@@ -12,9 +12,8 @@ import java.util.Random;
  *
  * @param sessions the mode of each
  * @param seed for the {@link Scheduler}
- * @param rules those of the cluster
  */
-record Script(List<Definition> schema, List<Mode> sessions, List<Turn> turns, long seed, Rules rules) {
+record Script(List<Definition> schema, List<Mode> sessions, List<Turn> turns, long seed) {
 
     enum Mode {
         READ_COMMITTED("BEGIN ISOLATION LEVEL READ COMMITTED"),
@@ -82,7 +81,7 @@ record Script(List<Definition> schema, List<Mode> sessions, List<Turn> turns, lo
                 turns.add(new Send(session, random.nextInt(4) == 0 ? Start.AUTO_COMMIT : start, sql));
             }
         }
-        return new Script(schema, sessions, turns, random.nextLong(), Rules.NEWEST);
+        return new Script(schema, sessions, turns, random.nextLong());
     }
 
     /** Whether nothing but a deadlock or a new term may end a transaction. Other modes ignore row locks. */
@@ -93,10 +92,6 @@ record Script(List<Definition> schema, List<Mode> sessions, List<Turn> turns, lo
     Script without(int from, int to) {
         List<Turn> rest = new ArrayList<>(turns);
         rest.subList(from, Math.min(to, rest.size())).clear();
-        return new Script(schema, sessions, rest, seed, rules);
-    }
-
-    Script under(Rules other) {
-        return new Script(schema, sessions, turns, seed, other);
+        return new Script(schema, sessions, rest, seed);
     }
 }

@@ -60,7 +60,7 @@ final class ScriptPlayer implements AutoCloseable {
         reference =
                 new Reference(script.schema().stream().map(Definition::plain).toList());
         model = Model.of(script, reference);
-        leader = new ScriptedLeader(file, script.rules().version());
+        leader = new ScriptedLeader(file);
         script.schema().forEach(definition -> history.add("setup: " + definition.sent()));
         leader.client("BEGIN IMMEDIATE")
                 .run(script.schema().stream().map(Definition::sent).toArray(String[]::new))

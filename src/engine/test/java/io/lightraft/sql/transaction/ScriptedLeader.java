@@ -70,17 +70,18 @@ final class ScriptedLeader implements AutoCloseable {
     private record Request(Thread thread, CompletableFuture<String> answer) {}
 
     ScriptedLeader(Path file) {
-        this(file, Rules.NEWEST.version());
+        this(file, TransactionLimits.DEFAULT);
     }
 
-    ScriptedLeader(Path file, int rules) {
-        this(file, rules, TransactionLimits.DEFAULT);
+    ScriptedLeader(Path file, TransactionLimits limits) {
+        this(newMachine(file), limits);
     }
 
-    ScriptedLeader(Path file, int rules, TransactionLimits limits) {
-        machine = newMachine(file);
+    /** Leads with a database that may have applied entries under older rules. */
+    ScriptedLeader(SqliteStateMachine machine, TransactionLimits limits) {
+        this.machine = machine;
         log = new ScriptedLog(machine, time, changes::release);
-        log.propose(CommandCodec.encode(new Command.RaiseRules(rules)), Duration.ZERO)
+        log.propose(CommandCodec.encode(new Command.RaiseRules(Rules.NEWEST.version())), Duration.ZERO)
                 .join();
         watchdog = new Watchdog(machine, () -> nativeBytes.getAsLong());
         readers = new ReaderPool(machine, watchdog, 2);

@@ -62,7 +62,7 @@ class SerializabilityTests {
         List<String> schema = workload.schema();
         Path plainFile = directory.resolve(seed + "-plain.sqlite");
         try (ScriptedLeader leader = new ScriptedLeader(
-                        directory.resolve(seed + ".sqlite"), seed % 10 == 0 ? 4 : Rules.NEWEST.version());
+                        directory.resolve(seed + ".sqlite"));
                 PlainSession plain = new PlainSession(plainFile)) {
             leader.create(schema.toArray(String[]::new));
             schema.forEach(plain::ask);

@@ -1,5 +1,8 @@
 package io.lightraft.sql.transaction;
 
+import java.util.List;
+import io.lightraft.sql.apply.Log;
+import io.lightraft.sql.apply.SqliteStateMachine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.sql.command.Command;
@@ -16,17 +19,15 @@ class UpgradedIndexTests {
     private static final String COUNT = "SELECT count(*) FROM f %s WHERE substr(b, 1) = x''";
 
     @Test
-    void queriesAgreeWithAnIndexBeforeAndAfterTheEntryThatRaisesTheRules(@TempDir Path directory) {
-        try (ScriptedLeader leader = new ScriptedLeader(directory.resolve("leader.sqlite"), 3)) {
-            Client client = leader.client(
-                    "CREATE TABLE f(b)", "CREATE INDEX head ON f(substr(b, 1))", "INSERT INTO f VALUES(x''), (x'01')");
-            assertFinds(client, "0");
+    void queriesAgreeWithAnIndexThatOlderFunctionsHaveBuilt(@TempDir Path directory) {
+        SqliteStateMachine machine = ScriptedLeader.newMachine(directory.resolve("leader.sqlite"));
+        Log old = new Log(machine.appliedIndex());
+        machine.apply(List.of(old.entry(new Command.RaiseRules(3))));
+        machine.apply(List.of(old.entry(
+                "CREATE TABLE f(b)", "CREATE INDEX head ON f(substr(b, 1))", "INSERT INTO f VALUES(x''), (x'01')")));
 
-            leader.log
-                    .propose(CommandCodec.encode(new Command.RaiseRules(Rules.NEWEST.version())), Duration.ZERO)
-                    .join();
-
-            assertFinds(client, "1");
+        try (ScriptedLeader leader = new ScriptedLeader(machine, TransactionLimits.DEFAULT)) {
+            assertFinds(leader.client(), "1");
         }
     }
 

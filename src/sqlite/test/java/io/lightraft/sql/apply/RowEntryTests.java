@@ -196,6 +196,19 @@ class RowEntryTests {
         assertThat(nodes.value("SELECT count(*) FROM pragma_foreign_key_check")).isEqualTo(0L);
     }
 
+    @Test
+    void underRules9AnOldOrphanRefusesAnotherKeyForItsRow() throws Exception {
+        run("CREATE TABLE part(item REFERENCES item " + DEFERRED + ")");
+        commit(rows().insert("part", 1, 77).withoutForeignKeys());
+        RowEntry moved = rows().delete("part", 1).insert("part", 2, 77);
+        nodes.edit("UPDATE _lightraft_state SET format_version = 9");
+
+        assertThat(nodes.run(moved.command())).containsExactly(Replay.BROKEN_FOREIGN_KEY);
+
+        nodes.edit("UPDATE _lightraft_state SET format_version = 10");
+        commit(moved);
+    }
+
     private List<RowEntry> leavingAnOrphan() throws Exception {
         return List.of(
                 rows().insert("part", 2, "x"),
