@@ -13,7 +13,7 @@ public record Rules(int version) {
      * The newest rules. Their version is also the newest format of commands and of Lightraft's own tables. They may be
      * extended until a release ships them.
      */
-    public static final Rules NEWEST = new Rules(10);
+    public static final Rules NEWEST = new Rules(11);
 
     /** The rules of a new cluster's commands that come before the first {@link Command.RaiseRules}. */
     public static final Rules UNTIL_NAMED = new Rules(5);
