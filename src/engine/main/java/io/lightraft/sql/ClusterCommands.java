@@ -185,7 +185,7 @@ public final class ClusterCommands {
     private byte[] encode(Command command) {
         byte[] bytes;
         try {
-            bytes = CommandCodec.encode(command);
+            bytes = CommandCodec.encode(rules().hasStrongSeeds() ? command.withStrongSeed() : command);
         } catch (IllegalArgumentException e) {
             throw new ReplicaException.Rejected(String.valueOf(e.getMessage()));
         }

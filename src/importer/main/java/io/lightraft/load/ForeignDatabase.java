@@ -4,7 +4,9 @@ import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.Session;
 import io.lightraft.sql.StoredStatistics;
 import io.lightraft.sql.apply.DatabaseCopies;
+import io.lightraft.sql.command.RecordedStatement.Moment;
 import io.lightraft.sql.command.Rules;
+import io.lightraft.sql.command.Seed;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.connection.ClusterLimits;
@@ -154,7 +156,7 @@ final class ForeignDatabase {
     private void addFunctions(SQLiteConnection connection) throws SQLException {
         DeterministicFunctions added = new DeterministicFunctions(connection, limits.maxValueBytes(), rules);
         functions.add(added);
-        added.use(System.currentTimeMillis(), 0, 0);
+        added.use(new Moment(System.currentTimeMillis(), Seed.Strong.generate()), 0);
     }
 
     private void makeCancellable(SQLiteConnection connection) {

@@ -2,7 +2,9 @@ package io.lightraft.load;
 
 import io.lightraft.sql.Session;
 import io.lightraft.sql.api.SqlFailure;
+import io.lightraft.sql.command.RecordedStatement.Moment;
 import io.lightraft.sql.command.Rules;
+import io.lightraft.sql.command.Seed;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.ClusterLimits;
@@ -23,7 +25,6 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import org.sqlite.SQLiteConnection;
 
@@ -72,8 +73,7 @@ final class ScriptedDatabase {
         try (SQLiteConnection connection = SqliteConnections.openNew(file, limits);
                 DeterministicFunctions functions =
                         new DeterministicFunctions(connection, limits.maxValueBytes(), Rules.NEWEST)) {
-            functions.use(
-                    System.currentTimeMillis(), ThreadLocalRandom.current().nextLong(), 0);
+            functions.use(new Moment(System.currentTimeMillis(), Seed.Strong.generate()), 0);
             session.setCanceller(() -> SqliteConnections.interrupt(connection));
             return new ScriptedDatabase(connection, script).runScript();
         } catch (SQLException e) {

@@ -1,5 +1,6 @@
 package io.lightraft.sql.transaction;
 
+import io.lightraft.sql.command.Seed;
 import io.lightraft.sql.transaction.protocol.TransactionTime;
 import java.time.Duration;
 import java.util.Map;
@@ -99,8 +100,9 @@ final class ScriptedTime implements TransactionTime {
     }
 
     @Override
-    public long nextSeed() {
-        return turns.map(Turns::nextSeed).orElseGet(SYSTEM::nextSeed);
+    public Seed.Strong nextSeed() {
+        return turns.map(scripted -> new Seed.Strong(scripted.nextSeed(), 0, 0, 0))
+                .orElseGet(SYSTEM::nextSeed);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.lightraft.sql.command.RecordedStatement;
 import io.lightraft.sql.command.RecordedStatement.Moment;
 import io.lightraft.sql.command.RowChanges;
 import io.lightraft.sql.command.Rules;
+import io.lightraft.sql.command.Seed;
 import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.SqlErrors;
@@ -186,7 +187,8 @@ public final class CommandExecutor implements AutoCloseable {
             return CommandOutcome.tooHeavy(from);
         }
         known.expectRollbacks(knownLost);
-        Moment moment = new Moment(header.clockMillis(), header.seed());
+        Seed seed = command.seed().isPresent() ? command.seed().get() : new Seed.Weak(header.seed());
+        Moment moment = new Moment(header.clockMillis(), seed);
         Long sessionRowid = command.session().rowid();
         long startRowid = sessionRowid != null ? sessionRowid : from.lastInsertRowid();
         beginCommand(writer.limits().steps(), quick);

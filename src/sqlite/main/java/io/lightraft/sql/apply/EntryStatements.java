@@ -114,7 +114,7 @@ public final class EntryStatements {
             runUncommitted(transaction, count, (statement, result) -> {});
         } else if (work.command() instanceof Command.Write write) {
             List<Statement> first = write.statements().subList(0, count);
-            runUncommitted(new Command.Write(first, write.mode(), write.session(), null), work);
+            runUncommitted(new Command.Write(first, write.mode(), write.session(), null, write.seed()), work);
         } else {
             throw new SQLException("an import can't be undone by statement. Use --except to leave tables out");
         }

@@ -8,6 +8,7 @@ import io.lightraft.sql.command.ImportStep;
 import io.lightraft.sql.command.RecordedStatement;
 import io.lightraft.sql.command.RecordedStatement.Moment;
 import io.lightraft.sql.command.Rules;
+import io.lightraft.sql.command.Seed;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
@@ -23,6 +24,7 @@ import java.io.RandomAccessFile;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.zip.Inflater;
 import java.util.zip.InflaterInputStream;
 import java.util.zip.ZipException;
@@ -69,6 +71,8 @@ final class ImportRunner {
 
     private long inserted;
 
+    private Optional<Seed.Strong> seed = Optional.empty();
+
     ImportRunner(OpenDatabase database, DecodedEntry work, EntryHeader header) {
         writer = database.writer();
         executor = database.executor();
@@ -79,6 +83,7 @@ final class ImportRunner {
     }
 
     CommandOutcome run(Command.Import command, AppliedState from) throws TransactionLost, SQLException {
+        seed = command.seed();
         try {
             attach(command);
             executor.start(command.session(), from.lastInsertRowid());
@@ -184,7 +189,9 @@ final class ImportRunner {
     }
 
     private StatementResult execute(ImportStep step, List<@Nullable Object> range) throws SQLException {
-        Moment moment = new Moment(header.clockMillis(), RunningHash.foldValues(header.seed(), statements++));
+        Moment moment = seed.isPresent()
+                ? new Moment(header.clockMillis(), seed.get().ofStatement(statements++))
+                : new Moment(header.clockMillis(), RunningHash.foldValues(header.seed(), statements++));
         try {
             return executor.repeat(new RecordedStatement(new Statement(step.sql(), range, Map.of()), moment));
         } catch (TransactionLost lost) {

@@ -143,7 +143,7 @@ final class StatementRunner implements AutoCloseable {
 
     /** Sets the clock for rows that are written without their statement. An index on {@code date(day)} may ask for it. */
     void useClockOf(Moment moment) {
-        functions.use(moment.clockMillis(), moment.seed(), 0);
+        functions.use(moment, 0);
     }
 
     /** Clears cached schema information after a rollback, which may have undone schema changes since {@link #begin}. */
@@ -207,7 +207,7 @@ final class StatementRunner implements AutoCloseable {
 
     PagedQuery open(RecordedStatement recorded) throws SQLException {
         counts.prepareForStatement();
-        functions.use(recorded.moment().clockMillis(), recorded.moment().seed(), 0);
+        functions.use(recorded.moment(), 0);
         Statement query = recorded.statement();
         writer.execute("PRAGMA query_only = 1");
         ofNode.reading(true);
@@ -290,7 +290,7 @@ final class StatementRunner implements AutoCloseable {
             returnableBytes = limits.maxReturnedBytes();
         }
         // Set the clock before preparing: the planner calls date functions to estimate row counts.
-        functions.use(moment.clockMillis(), moment.seed(), number);
+        functions.use(moment, number);
         try {
             if (head.verb().equals("PRAGMA")) {
                 String pragma = writer.settings().take(statement.sql());

@@ -3,6 +3,7 @@ package io.lightraft.sql.command;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -33,18 +34,38 @@ public sealed interface Command {
         return this instanceof BuildIndex || this instanceof SetStatistics;
     }
 
-    /** Statements that run for the first time when the entry is applied, unlike those of a {@link Transaction}. */
+    /** Returns it with a new seed, if it draws random values when it is applied. */
+    default Command withStrongSeed() {
+        return this;
+    }
+
+    /**
+     * Statements that run for the first time when the entry is applied, unlike those of a {@link Transaction}.
+     *
+     * @param seed if empty, the weak one in the entry's header counts
+     */
     record Write(
             List<Statement> statements,
             Mode mode,
             SessionValues session,
-            @Nullable IdempotencyKey key) implements Command {
+            @Nullable IdempotencyKey key,
+            Optional<Seed.Strong> seed)
+            implements Command {
 
         /** A write that changes nothing and only takes a place in the log. */
         public static final Write EMPTY = new Write(List.of(), Mode.EACH);
 
         public Write(List<Statement> statements, Mode mode) {
             this(statements, mode, SessionValues.NONE, null);
+        }
+
+        public Write(List<Statement> statements, Mode mode, SessionValues session, @Nullable IdempotencyKey key) {
+            this(statements, mode, session, key, Optional.empty());
+        }
+
+        @Override
+        public Write withStrongSeed() {
+            return new Write(statements, mode, session, key, Optional.of(Seed.Strong.generate()));
         }
 
         @Override
@@ -161,9 +182,24 @@ public sealed interface Command {
      * @param bytes the length of the SQLite file that holds the rows
      * @param packedRows supplies that file, zlib-compressed, each time from its start. Its first page comes last, as it
      *     is known only when all rows have been written
+     * @param seed as for a {@link Write}
      */
-    record Import(Settings settings, long bytes, List<ImportStep> steps, Supplier<InputStream> packedRows)
+    record Import(
+            Settings settings,
+            long bytes,
+            List<ImportStep> steps,
+            Supplier<InputStream> packedRows,
+            Optional<Seed.Strong> seed)
             implements Command {
+
+        public Import(Settings settings, long bytes, List<ImportStep> steps, Supplier<InputStream> packedRows) {
+            this(settings, bytes, steps, packedRows, Optional.empty());
+        }
+
+        @Override
+        public Import withStrongSeed() {
+            return new Import(settings, bytes, steps, packedRows, Optional.of(Seed.Strong.generate()));
+        }
 
         @Override
         public SessionValues session() {

@@ -62,7 +62,9 @@ public final class CommandCodec {
     private static final byte BUILD_INDEX = 10;
     private static final byte SET_STATISTICS = 11;
     private static final byte PREBUILD = 12;
+    private static final byte SEEDED_WRITE = 13;
     private static final byte IMPORT = 20;
+    private static final byte SEEDED_IMPORT = 21;
 
     /** The first format version. It has only writes, and no byte for the kind. */
     private static final int FORMAT_1 = 1;
@@ -88,6 +90,9 @@ public final class CommandCodec {
     /** The format version that added {@link Command.Transaction#LOCKED_BASE}. */
     private static final int FORMAT_10 = 10;
 
+    /** The format version that added {@link Seed.Strong}. */
+    private static final int FORMAT_11 = 11;
+
     /** Begins a recorded statement that has {@link PinnedRowids}. Others begin with their clock, which is never this. */
     private static final long HAS_PINS = Long.MIN_VALUE;
 
@@ -99,6 +104,9 @@ public final class CommandCodec {
 
     /** Begins a recorded statement that has {@link RowChanges}. They follow the statement as it is without them. */
     private static final long HAS_ROWS = Long.MIN_VALUE + 3;
+
+    /** Begins a {@link Moment} that has a {@link Seed.Strong}. */
+    private static final long HAS_STRONG_SEED = Long.MIN_VALUE + 4;
 
     private static final int SHA256_BYTES = 32;
 
@@ -150,7 +158,9 @@ public final class CommandCodec {
 
     private static int formatOf(byte[] statement) {
         long start = ByteBuffer.wrap(statement).getLong();
-        if (start == HAS_ROWS) {
+        if (start == HAS_STRONG_SEED) {
+            return FORMAT_11;
+        } else if (start == HAS_ROWS) {
             return FORMAT_9;
         }
         return start == HAS_PINS || start == HAS_REACH || start == HAS_OVERLAY ? FORMAT_8 : TRANSACTION_FORMAT;
@@ -178,7 +188,8 @@ public final class CommandCodec {
             out.writeLong(load.bytes());
             out.write(load.sha256());
         } else if (command instanceof Command.Import rows) {
-            writeKind(out, FORMAT_5, IMPORT);
+            boolean hasSeed = rows.seed().isPresent();
+            writeKind(out, hasSeed ? FORMAT_11 : FORMAT_5, hasSeed ? SEEDED_IMPORT : IMPORT);
             ImportCodec.writeHead(out, rows);
         } else if (command instanceof Command.Register register) {
             writeKind(out, FORMAT_3, REGISTER);
@@ -231,7 +242,10 @@ public final class CommandCodec {
     private static void writeStatements(DataOutputStream out, Command.Write write) throws IOException {
         boolean fitsFormat1 =
                 write.mode() != Mode.UNTIL_FAILURE && write.session().settings() == null;
-        if (fitsFormat1) {
+        if (write.seed().isPresent()) {
+            writeKind(out, FORMAT_11, SEEDED_WRITE);
+            write.seed().get().write(out);
+        } else if (fitsFormat1) {
             out.writeByte(FORMAT_1);
         } else {
             writeKind(out, FORMAT_2, WRITE);
@@ -306,11 +320,21 @@ public final class CommandCodec {
                 out.writeLong(pin.last());
             }
         }
-        out.writeLong(recorded.moment().clockMillis());
-        out.writeLong(recorded.moment().seed());
+        write(out, recorded.moment());
         write(out, recorded.statement());
         if (recorded.rows().isPresent()) {
             RowChangesCodec.writeHead(out, recorded.rows().get());
+        }
+    }
+
+    private static void write(DataOutputStream out, Moment moment) throws IOException {
+        if (moment.seed() instanceof Seed.Strong strong) {
+            out.writeLong(HAS_STRONG_SEED);
+            out.writeLong(moment.clockMillis());
+            strong.write(out);
+        } else if (moment.seed() instanceof Seed.Weak weak) {
+            out.writeLong(moment.clockMillis());
+            out.writeLong(weak.bits());
         }
     }
 
@@ -405,7 +429,8 @@ public final class CommandCodec {
             }
             byte kind = version == FORMAT_1 ? WRITE : in.readByte();
             Command command = read(in, kind, source);
-            boolean restIsReadOnDemand = command instanceof Command.Transaction || kind == LOAD || kind == IMPORT;
+            boolean restIsReadOnDemand =
+                    command instanceof Command.Transaction || kind == LOAD || command instanceof Command.Import;
             if (!restIsReadOnDemand && in.read() >= 0) {
                 throw new IllegalArgumentException("invalid command: unexpected bytes after its end");
             }
@@ -416,6 +441,7 @@ public final class CommandCodec {
     private static Command read(DataInputStream in, byte kind, Supplier<InputStream> source) throws IOException {
         return switch (kind) {
             case WRITE -> readWrite(in);
+            case SEEDED_WRITE -> readSeededWrite(in);
             case FAILED_WRITE -> new Command.FailedWrite(readKey(in), ResultCodec.decode(ValueCodec.readBytes(in)));
             case TRANSACTION -> {
                 Head head = readHead(in);
@@ -436,7 +462,7 @@ public final class CommandCodec {
                 }
                 yield new Command.ChangeSettings(changes);
             }
-            case IMPORT -> ImportCodec.read(in, source);
+            case IMPORT, SEEDED_IMPORT -> ImportCodec.read(in, kind == SEEDED_IMPORT, source);
             case REGISTER -> new Command.Register(ValueCodec.readText(in), (String) ValueCodec.readValue(in));
             case RAISE_RULES -> new Command.RaiseRules(ValueCodec.readCount(in));
             case RAISE_RULES_WITH_ENGINES -> new Command.RaiseRules(ValueCodec.readCount(in), ValueCodec.readText(in));
@@ -470,7 +496,9 @@ public final class CommandCodec {
 
     /** Whether a command that begins with these bytes is decoded bit by bit: a transaction or an import. */
     public static boolean isStreamed(byte[] start) {
-        return start.length > 1 && start[0] >= FORMAT_2 && (start[1] == TRANSACTION || start[1] == IMPORT);
+        return start.length > 1
+                && start[0] >= FORMAT_2
+                && (start[1] == TRANSACTION || start[1] == IMPORT || start[1] == SEEDED_IMPORT);
     }
 
     private static InputStream file(Supplier<InputStream> command) {
@@ -491,6 +519,13 @@ public final class CommandCodec {
             return new Command.HashContent();
         }
         return new Command.Write(statements, mode(head.flags), head.session, head.key);
+    }
+
+    private static Command.Write readSeededWrite(DataInputStream in) throws IOException {
+        Seed.Strong seed = Seed.Strong.read(in);
+        Head head = readHead(in);
+        List<Statement> statements = ValueCodec.readList(in, () -> readStatement(in));
+        return new Command.Write(statements, mode(head.flags), head.session, head.key, Optional.of(seed));
     }
 
     private static Mode mode(int flags) {
@@ -552,7 +587,7 @@ public final class CommandCodec {
         List<ReachedRows> reach = first == HAS_REACH ? ValueCodec.readList(in, () -> readReach(in)) : List.of();
         long start = first == HAS_REACH ? in.readLong() : first;
         List<PinnedRowids> pins = start == HAS_PINS ? ValueCodec.readList(in, () -> readPin(in)) : List.of();
-        Moment moment = start == HAS_PINS ? readMoment(in) : new Moment(start, in.readLong());
+        Moment moment = start == HAS_PINS ? readMoment(in) : readMoment(start, in);
         return new RecordedStatement(readStatement(in), moment, pins, reach, overlay);
     }
 
@@ -592,7 +627,13 @@ public final class CommandCodec {
     }
 
     private static Moment readMoment(DataInputStream in) throws IOException {
-        return new Moment(in.readLong(), in.readLong());
+        return readMoment(in.readLong(), in);
+    }
+
+    private static Moment readMoment(long start, DataInputStream in) throws IOException {
+        return start == HAS_STRONG_SEED
+                ? new Moment(in.readLong(), Seed.Strong.read(in))
+                : new Moment(start, in.readLong());
     }
 
     private static Statement readStatement(DataInputStream in) throws IOException {

@@ -5,6 +5,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Encodes and decodes what follows the version and kind of a {@link Command.Import}. */
@@ -14,6 +15,9 @@ final class ImportCodec {
 
     /** Writes everything but the packed rows, which the caller appends. */
     static void writeHead(DataOutputStream out, Command.Import rows) throws IOException {
+        if (rows.seed().isPresent()) {
+            rows.seed().get().write(out);
+        }
         ValueCodec.writeVarint(out, rows.settings().bits());
         out.writeLong(rows.bytes());
         ValueCodec.writeVarint(out, rows.steps().size());
@@ -26,7 +30,8 @@ final class ImportCodec {
     }
 
     /** @param command supplies the whole command, each time from its start */
-    static Command.Import read(DataInputStream in, Supplier<InputStream> command) throws IOException {
+    static Command.Import read(DataInputStream in, boolean hasSeed, Supplier<InputStream> command) throws IOException {
+        Optional<Seed.Strong> seed = hasSeed ? Optional.of(Seed.Strong.read(in)) : Optional.empty();
         return new Command.Import(
                 new Settings(ValueCodec.readCount(in)),
                 in.readLong(),
@@ -34,9 +39,10 @@ final class ImportCodec {
                 () -> ValueCodec.reading(() -> {
                     DataInputStream again = new DataInputStream(command.get());
                     again.readShort(); // version and kind
-                    read(again, command);
+                    read(again, hasSeed, command);
                     return again;
-                }));
+                }),
+                seed);
     }
 
     private static List<ImportStep> readSteps(DataInputStream in) throws IOException {

@@ -19,7 +19,12 @@ public record RecordedStatement(
         Optional<RowChanges> rows) {
 
     /** The clock (milliseconds since 1970 UTC) and the seed of one statement. */
-    public record Moment(long clockMillis, long seed) {}
+    public record Moment(long clockMillis, Seed seed) {
+
+        public Moment(long clockMillis, long weakSeed) {
+            this(clockMillis, new Seed.Weak(weakSeed));
+        }
+    }
 
     /**
      * The rowids for the rows that a statement's triggers append to a table. If there are more rows, or the rowids are
@@ -49,8 +54,15 @@ public record RecordedStatement(
         this(statement, moment, pins, reach, overlay, Optional.empty());
     }
 
+    /** Leaves out a strong seed, as the rows already have what was drawn from it. */
     public RecordedStatement(Statement statement, Moment moment, RowChanges rows) {
-        this(statement, moment, List.of(), List.of(), Optional.empty(), Optional.of(rows));
+        this(
+                statement,
+                moment.seed() instanceof Seed.Strong ? new Moment(moment.clockMillis(), Seed.UNUSED) : moment,
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.of(rows));
     }
 
     public RecordedStatement with(Statement otherStatement, Moment otherMoment) {

@@ -306,4 +306,9 @@ public record Rules(int version) {
     public boolean ignoresOldOrphans() {
         return areAtLeast(10);
     }
+
+    /** Whether commands and recorded statements get a {@link Seed.Strong}. */
+    public boolean hasStrongSeeds() {
+        return areAtLeast(11);
+    }
 }

@@ -1,6 +1,8 @@
 package io.lightraft.sql.function;
 
+import io.lightraft.sql.command.RecordedStatement.Moment;
 import io.lightraft.sql.command.Rules;
+import io.lightraft.sql.command.Seed;
 import io.lightraft.sql.command.SqlErrors;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +11,7 @@ import org.sqlite.core.DB;
 
 /**
  * Replaces the SQLite functions that would return a different result on each node. The replacements use the clock and
- * the seed in the entry's header. This covers DEFAULTs, triggers, views and generated columns without rewriting any
+ * the seed in the entry. This covers DEFAULTs, triggers, views and generated columns without rewriting any
  * SQL. The cluster's time zone is UTC, so 'localtime' and 'utc' change nothing.
  */
 public final class DeterministicFunctions implements AutoCloseable {
@@ -25,7 +27,8 @@ public final class DeterministicFunctions implements AutoCloseable {
     private final DateFunctions dates;
     private final BuiltInFunctions builtIn = new BuiltInFunctions();
     private final @Nullable UuidFunctions uuids;
-    private SplitMix64 random = new SplitMix64(0);
+    private final KeyStream strong = new KeyStream(Seed.Strong::generate);
+    private RandomValues random = strong;
     private long nowMillis;
 
     public DeterministicFunctions(SQLiteConnection writer, int maxBlobBytes, Rules rules) throws SQLException {
@@ -41,7 +44,7 @@ public final class DeterministicFunctions implements AutoCloseable {
         }
         if (rules.hasAddedFunctions()) {
             AddedFunctions.define(writer, rules);
-            uuids = UuidFunctions.define(writer, () -> random.nextLong(), () -> nowMillis);
+            uuids = UuidFunctions.define(writer, () -> random, () -> nowMillis);
         } else {
             uuids = null;
         }
@@ -58,16 +61,21 @@ public final class DeterministicFunctions implements AutoCloseable {
     }
 
     /** Sets the clock and the random seed for the next statement. */
-    public void use(long clockMillis, long seed, int statementNumber) {
-        dates.use(clockMillis);
-        nowMillis = clockMillis;
+    public void use(Moment moment, int statementNumber) {
+        nowMillis = moment.clockMillis();
+        dates.use(nowMillis);
         if (uuids != null) {
             uuids.reset();
         }
         // Each statement gets its own sequence, so its numbers don't depend on whether another statement was rerun.
-        long start = seed + statementNumber * SplitMix64.GAMMA;
-        // Before version 4 of the rules, one statement's second number was the next statement's first.
-        random = new SplitMix64(rules.separatesRandomNumbers() ? SplitMix64.mix(start) : start);
+        if (moment.seed() instanceof Seed.Strong seed) {
+            strong.restart(() -> seed.ofStatement(statementNumber));
+            random = strong;
+        } else if (moment.seed() instanceof Seed.Weak seed) {
+            long start = seed.bits() + statementNumber * SplitMix64.GAMMA;
+            // Before version 4 of the rules, one statement's second number was the next statement's first.
+            random = new SplitMix64(rules.separatesRandomNumbers() ? SplitMix64.mix(start) : start);
+        }
     }
 
     /** How often a function has asked for the current time. The planner does, if it has statistics of values. */

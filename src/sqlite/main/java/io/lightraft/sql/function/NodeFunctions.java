@@ -67,7 +67,7 @@ public final class NodeFunctions {
         TextFunctions.define(reader);
         VectorFunctions.define(reader);
         AddedFunctions.define(reader);
-        UuidFunctions.defineOnReader(reader);
+        ReadRandom.define(reader);
     }
 
     /**

@@ -1,11 +1,11 @@
 package io.lightraft.sql.function;
 
 /**
- * A random number generator whose output is the same on every node and in every release: Steele, Lea and Flood, "Fast
+ * The generator for a weak seed, whose output is the same on every node and in every release: Steele, Lea and Flood, "Fast
  * splittable pseudorandom number generators" (2014). java.util.SplittableRandom gives the same numbers today, but
  * doesn't guarantee it.
  */
-final class SplitMix64 {
+final class SplitMix64 implements RandomValues {
 
     /** 2^64 divided by the golden ratio, an odd number. */
     static final long GAMMA = 0x9E3779B97F4A7C15L;
@@ -16,13 +16,15 @@ final class SplitMix64 {
         state = seed;
     }
 
-    long nextLong() {
+    @Override
+    public long nextLong() {
         state += GAMMA;
         return mix(state);
     }
 
     /** Fills an array with random bytes, eight from each number, lowest byte first. */
-    void nextBytes(byte[] bytes) {
+    @Override
+    public void nextBytes(byte[] bytes) {
         long number = 0;
         for (int i = 0; i < bytes.length; i++) {
             number = i % Long.BYTES == 0 ? nextLong() : number >>> Byte.SIZE;

@@ -3,7 +3,11 @@ package io.lightraft.sql.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.node.api.state.CommittedEntry;
+import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.Seed;
+import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.ClusterLimits;
 import java.nio.file.Path;
@@ -11,6 +15,8 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,6 +64,44 @@ class DeterministicFunctionsTests {
                         .isEqualTo(20);
             }
         }
+    }
+
+    /** The expected bytes are those of {@code openssl enc -aes-256-ctr}. */
+    @Test
+    void drawTheKeyStreamOfAesFromAStrongSeed() {
+        Command.Write write =
+                seeded("SELECT lower(hex(randomblob(21))), lower(hex(randomblob(16)))", "SELECT random()");
+        try (SqliteStateMachine machine = open("a")) {
+            List<StatementResult> results =
+                    machine.apply(List.of(new Log(0).entry(write))).get(0);
+
+            assertThat(rows(results.get(0)))
+                    .containsExactly(
+                            List.of("ddfc64ec9f4dc5202574e33a4da6a582eb1b0feae5", "9188fb36431f59647aaa742eebc0510a"));
+            assertThat(rows(results.get(1))).containsExactly(List.of(0xa610c95301ff34dbL));
+        }
+    }
+
+    @Test
+    void keepUuidsOfVersion7InOrderWithoutDerivingOneFromTheLast() {
+        Command.Write write = seeded(
+                "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT 5000) SELECT uuid7() FROM n");
+        try (SqliteStateMachine machine = SqliteStateMachine.open(directory.resolve("a"), Log.ROOMY)) {
+            List<StatementResult> results =
+                    machine.apply(List.of(new Log(0).entry(write))).get(0);
+
+            List<String> ids = rows(results.get(0)).stream()
+                    .map(row -> String.valueOf(row.get(0)))
+                    .toList();
+            assertThat(ids).hasSize(5000).isSorted().allMatch(id -> id.matches("018bcfe5-680[12]-7...-[89ab].{16}"));
+            assertThat(ids.stream().map(id -> id.substring(19, 28)).distinct()).hasSize(5000);
+        }
+    }
+
+    private static Command.Write seeded(String... sql) {
+        List<Statement> statements = Stream.of(sql).map(Statement::of).toList();
+        return new Command.Write(
+                statements, Command.Mode.EACH, SessionValues.NONE, null, Optional.of(new Seed.Strong(1, 2, 3, 4)));
     }
 
     @Test

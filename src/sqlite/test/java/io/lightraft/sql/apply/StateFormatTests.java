@@ -21,6 +21,7 @@ import io.lightraft.sql.command.RecordedStatement.PinnedRowids;
 import io.lightraft.sql.command.ResultCodec;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SchemaOverlay;
+import io.lightraft.sql.command.Seed;
 import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.Settings.Setting;
@@ -32,6 +33,7 @@ import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.table.ConfStateText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -233,6 +235,27 @@ class StateFormatTests {
                         read -> assertThat(read.statements()).containsExactly(pinned));
         commands.forEach((name, command) -> assertThat(CommandCodec.decode(ByteBuffer.wrap(eighth.bytes(name))))
                 .isEqualTo(command));
+    }
+
+    @Test
+    void format11IsWhatItWas() {
+        Seed.Strong seed = new Seed.Strong(1, 2, 3, 4);
+        Statement statement = Statement.of("DELETE FROM t");
+        RecordedStatement recorded = new RecordedStatement(statement, new Moment(9, seed));
+        Map<String, Command> commands = Map.of(
+                "seeded-write",
+                new Command.Write(List.of(statement), Mode.EACH, SessionValues.NONE, null, Optional.of(seed)),
+                "seeded-transaction",
+                new Command.Transaction(SessionValues.NONE, null, 40, -5, 1, List.of(recorded)),
+                "seeded-import",
+                new Command.Import(Settings.NONE, 7, List.of(), InputStream::nullInputStream, Optional.of(seed)));
+        Golden eleventh = Golden.of("state-11.txt");
+
+        commands.forEach((name, command) -> {
+            Command read = CommandCodec.decode(ByteBuffer.wrap(eleventh.bytes(name)));
+            assertThat(Golden.hex(CommandCodec.encode(command))).as(name).isEqualTo(eleventh.text(name));
+            assertThat(Golden.hex(CommandCodec.encode(read))).as(name).isEqualTo(eleventh.text(name));
+        });
     }
 
     private static Map<String, String> tables(SqliteStateMachine machine) throws SQLException {

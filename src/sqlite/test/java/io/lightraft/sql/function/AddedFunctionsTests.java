@@ -3,6 +3,7 @@ package io.lightraft.sql.function;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.lightraft.sql.command.RecordedStatement.Moment;
 import io.lightraft.sql.command.Rules;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -26,7 +27,7 @@ class AddedFunctionsTests {
         try (SQLiteConnection writer = BuiltInFunctions.connect();
                 DeterministicFunctions functions = new DeterministicFunctions(writer, 1000, rules);
                 PreparedStatement select = ((Connection) writer).prepareStatement("SELECT " + expression)) {
-            functions.use(0x019b7a5c1234L, 0, 0);
+            functions.use(new Moment(0x019b7a5c1234L, 0), 0);
             select.setObject(1, value);
             try (ResultSet row = select.executeQuery()) {
                 row.next();

@@ -3,6 +3,7 @@ package io.lightraft.sql.function;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.Seeds;
+import io.lightraft.sql.command.RecordedStatement.Moment;
 import io.lightraft.sql.command.Rules;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -65,7 +66,7 @@ class CommonDatesTests {
                 Connection ours = DriverManager.getConnection("jdbc:sqlite::memory:");
                 DeterministicFunctions functions =
                         new DeterministicFunctions((SQLiteConnection) ours, 1_000_000, Rules.NEWEST)) {
-            functions.use(0, 0, 0);
+            functions.use(new Moment(0, 0), 0);
             fill(plain, times, new Random(seed));
             fill(ours, times, new Random(seed));
             Random random = new Random(seed);

@@ -3,6 +3,7 @@ package io.lightraft.sql.function;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.Seeds;
+import io.lightraft.sql.command.RecordedStatement.Moment;
 import io.lightraft.sql.command.Rules;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -175,7 +176,7 @@ class DateFunctionsTests {
             timediff('now', '2023-11-14')                  | +0000-00-00 22:13:20.123
             """)
     void answerFromTheGivenClockInUtc(String expression, String wanted) throws SQLException {
-        functions.use(1_700_000_000_123L, 0, 0);
+        functions.use(new Moment(1_700_000_000_123L, 0), 0);
         assertThat(first(ours, expression)).isEqualTo(wanted);
     }
 

@@ -1,5 +1,6 @@
 package io.lightraft.sql.function;
 
+import io.lightraft.sql.command.RecordedStatement.Moment;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SqlErrors;
 import java.io.PrintStream;
@@ -91,7 +92,7 @@ final class FunctionSurvey {
                 DeterministicFunctions functions =
                         new DeterministicFunctions((SQLiteConnection) connection, 1_000_000, rules)) {
             new NodeFunctions((SQLiteConnection) connection, rules);
-            functions.use(1_700_000_000_123L, 5, 1);
+            functions.use(new Moment(1_700_000_000_123L, 5), 1);
             return new FunctionSurvey(connection, pairs).run();
         }
     }

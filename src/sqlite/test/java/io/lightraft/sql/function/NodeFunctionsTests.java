@@ -3,6 +3,7 @@ package io.lightraft.sql.function;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.lightraft.sql.command.RecordedStatement.Moment;
 import io.lightraft.sql.command.Rules;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -94,7 +95,7 @@ class NodeFunctionsTests {
     void failInScriptsThatAreLoaded() throws SQLException {
         try (DeterministicFunctions functions =
                 new DeterministicFunctions((SQLiteConnection) connection, 1_000_000, Rules.NEWEST)) {
-            functions.use(0, 0, 0);
+            functions.use(new Moment(0, 0), 0);
             assertThatThrownBy(() -> first(connection, "SELECT replicate('abc', 9000000000000000000)"))
                     .hasMessageContaining("replicate() is not available; ");
         }

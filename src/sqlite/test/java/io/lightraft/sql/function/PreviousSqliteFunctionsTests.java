@@ -3,6 +3,7 @@ package io.lightraft.sql.function;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.lightraft.sql.command.RecordedStatement.Moment;
 import io.lightraft.sql.command.Rules;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -25,7 +26,7 @@ class PreviousSqliteFunctionsTests {
         try (Connection connection = DriverManager.getConnection("jdbc:sqlite::memory:");
                 DeterministicFunctions functions =
                         new DeterministicFunctions((SQLiteConnection) connection, 40_000_000, new Rules(rules))) {
-            functions.use(1_700_000_000_123L, 0, 0);
+            functions.use(new Moment(1_700_000_000_123L, 0), 0);
             try (PreparedStatement select = connection.prepareStatement("SELECT quote(" + expression + ")");
                     ResultSet row = select.executeQuery()) {
                 row.next();

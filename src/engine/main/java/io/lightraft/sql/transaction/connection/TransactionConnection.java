@@ -574,7 +574,7 @@ public final class TransactionConnection {
     /** Gives a statement the current time, and a seed of its own. */
     public RecordedStatement now(Statement statement) {
         return new RecordedStatement(
-                statement, new RecordedStatement.Moment(System.currentTimeMillis(), time.nextSeed()));
+                statement, new RecordedStatement.Moment(System.currentTimeMillis(), time.nextSeed(rules)));
     }
 
     /** Starts to measure the work of the statements that follow. */

@@ -3,6 +3,8 @@ package io.lightraft.sql.transaction.connection;
 import io.lightraft.common.OpenFiles;
 import io.lightraft.node.api.Deadline;
 import io.lightraft.sql.apply.SqliteStateMachine;
+import io.lightraft.sql.command.Rules;
+import io.lightraft.sql.command.Seed;
 import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.connection.PageCache;
@@ -19,6 +21,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +40,7 @@ public final class TransactionConnections {
     private record Idle(TransactionConnection connection, long sinceNanos) {}
 
     private final SqliteStateMachine machine;
+    private final IntSupplier rulesVersion;
     private final Watchdog watchdog;
     private final TransactionTime time;
     private final WorkMeter meter = new WorkMeter();
@@ -56,10 +60,16 @@ public final class TransactionConnections {
         this.time = time;
         this.watchdog = watchdog;
         this.machine = machine;
+        rulesVersion = machine.rules().inForce();
     }
 
     public WalGuard wal() {
         return watchdog.wal();
+    }
+
+    /** Returns a seed for the random values of a statement. */
+    public Seed nextSeed() {
+        return time.nextSeed(new Rules(rulesVersion.getAsInt()));
     }
 
     public TransactionTime time() {

@@ -1,8 +1,9 @@
 package io.lightraft.sql.transaction.protocol;
 
+import io.lightraft.sql.command.Rules;
+import io.lightraft.sql.command.Seed;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
@@ -34,8 +35,14 @@ public interface TransactionTime {
     void pause(long nanos);
 
     /** Returns a seed for the random numbers of a statement. */
-    default long nextSeed() {
-        return ThreadLocalRandom.current().nextLong();
+    default Seed.Strong nextSeed() {
+        return Seed.Strong.generate();
+    }
+
+    /** Returns a seed that all nodes can read under these rules. */
+    default Seed nextSeed(Rules rules) {
+        Seed.Strong seed = nextSeed();
+        return rules.hasStrongSeeds() ? seed : new Seed.Weak(seed.first());
     }
 
     /** Waits for a future, like {@link CompletableFuture#get(long, TimeUnit)}. */

@@ -429,7 +429,7 @@ public final class Attempt {
         return new RecordedStatement(
                 statement,
                 new RecordedStatement.Moment(
-                        clockMillis, record.services().connections().time().nextSeed()));
+                        clockMillis, record.services().connections().nextSeed()));
     }
 
     /** Ends the statement. If it has failed, it keeps no lock. */

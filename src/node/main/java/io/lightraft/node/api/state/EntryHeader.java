@@ -10,7 +10,7 @@ import java.util.UUID;
  * @param formatVersion the format of this header and its command; a node stops at a version that it does not know
  * @param clockMillis the leader's clock when it appended the entry, in milliseconds since 1970 UTC. May be earlier than
  *     in the entry before, if another leader appended that, or if the leader's clock was set back
- * @param seed the seed for all random numbers in the command
+ * @param seed the seed for the random numbers of a command that has none of its own. It is no secret
  * @param incarnation identifies the run of the process that proposed the command
  * @param number the sequence number of the proposal within that run and the entry's term
  */
