@@ -5,8 +5,8 @@ info:
   description: >-
     SQLite, replicated with Raft. Every node accepts all of these calls. Clients of libSQL and Turso use the same port
     (/v1, /v2 and /v3); see docs/clients.md. On any path, an unknown path gets 404, and a
-    host or origin that is not allowed gets 403. If the cluster has users, x-role is the role that a call requires; the
-    default is admin.
+    host or origin that is not allowed gets 403. A parameter that is unknown, repeated or has a wrong value gets 400. If
+    the cluster has users, x-role is the role that a call requires; the default is admin.
 servers:
   - url: /
 security:
@@ -37,6 +37,10 @@ paths:
         - $ref: "#/components/parameters/pretty"
         - $ref: "#/components/parameters/error_codes"
         - $ref: "#/components/parameters/idempotencyKey"
+        - $ref: "#/components/parameters/atomic"
+        - $ref: "#/components/parameters/wait"
+        - $ref: "#/components/parameters/db_timeout"
+        - $ref: "#/components/parameters/qualify_columns"
       requestBody:
         $ref: "#/components/requestBodies/Statements"
       responses:
@@ -69,6 +73,10 @@ paths:
         - $ref: "#/components/parameters/exact"
         - $ref: "#/components/parameters/noheaders"
         - $ref: "#/components/parameters/separator"
+        - $ref: "#/components/parameters/transaction"
+        - $ref: "#/components/parameters/atomic"
+        - $ref: "#/components/parameters/freshness_strict"
+        - $ref: "#/components/parameters/db_timeout"
       responses:
         "200": { $ref: "#/components/responses/ResultsOrCsv" }
         "400": { $ref: "#/components/responses/BadRequest" }
@@ -92,6 +100,10 @@ paths:
         - $ref: "#/components/parameters/exact"
         - $ref: "#/components/parameters/noheaders"
         - $ref: "#/components/parameters/separator"
+        - $ref: "#/components/parameters/transaction"
+        - $ref: "#/components/parameters/atomic"
+        - $ref: "#/components/parameters/freshness_strict"
+        - $ref: "#/components/parameters/db_timeout"
       requestBody:
         $ref: "#/components/requestBodies/Statements"
       responses:
@@ -117,6 +129,9 @@ paths:
         - $ref: "#/components/parameters/pretty"
         - $ref: "#/components/parameters/error_codes"
         - $ref: "#/components/parameters/idempotencyKey"
+        - $ref: "#/components/parameters/atomic"
+        - $ref: "#/components/parameters/freshness_strict"
+        - $ref: "#/components/parameters/db_timeout"
       requestBody:
         $ref: "#/components/requestBodies/Statements"
       responses:
@@ -188,30 +203,13 @@ paths:
       x-role: read
       summary: Downloads a consistent backup of the live database.
       parameters:
-        - name: fmt
-          in: query
-          schema: { type: string, enum: [binary, sql], default: binary }
-          description: A SQLite file, or SQL text.
-        - name: tables
-          in: query
-          schema: { type: string }
-          description: With fmt=sql, a comma-separated list of the tables to export.
-        - name: compress
-          in: query
-          schema: { type: boolean }
-          allowEmptyValue: true
-          description: Compress with gzip.
-        - name: vacuum
-          in: query
-          schema: { type: boolean }
-          allowEmptyValue: true
-          description: Leave out free pages; takes longer.
-        - name: noleader
-          in: query
-          schema: { type: boolean }
-          allowEmptyValue: true
-          description: Use this node's copy, which may lack the latest writes.
+        - $ref: "#/components/parameters/fmt"
+        - $ref: "#/components/parameters/tables"
+        - $ref: "#/components/parameters/compress"
+        - $ref: "#/components/parameters/vacuum"
+        - $ref: "#/components/parameters/backupNoLeader"
         - $ref: "#/components/parameters/timeout"
+        - $ref: "#/components/parameters/redirect"
       responses:
         "200":
           description: The database.
@@ -227,11 +225,20 @@ paths:
       operationId: dump
       x-role: read
       summary: The same as /db/backup?fmt=sql, at the path that Turso's shell uses.
+      parameters:
+        - $ref: "#/components/parameters/fmt"
+        - $ref: "#/components/parameters/tables"
+        - $ref: "#/components/parameters/compress"
+        - $ref: "#/components/parameters/vacuum"
+        - $ref: "#/components/parameters/backupNoLeader"
+        - $ref: "#/components/parameters/timeout"
+        - $ref: "#/components/parameters/redirect"
       responses:
         "200":
           description: The database as SQL.
           content:
             application/sql: {}
+        "400": { $ref: "#/components/responses/BadRequest" }
         "503": { $ref: "#/components/responses/NotDone" }
         "507": { $ref: "#/components/responses/NoRoom" }
   /db/load:
@@ -247,6 +254,12 @@ paths:
           allowEmptyValue: true
           description: Drop the existing tables. Required to load a SQLite file into a database that has tables.
         - $ref: "#/components/parameters/timeout"
+        - $ref: "#/components/parameters/timings"
+        - $ref: "#/components/parameters/associative"
+        - $ref: "#/components/parameters/blob_array"
+        - $ref: "#/components/parameters/pretty"
+        - $ref: "#/components/parameters/error_codes"
+        - $ref: "#/components/parameters/redirect"
       requestBody:
         required: true
         content:
@@ -265,7 +278,7 @@ paths:
       x-role: write
       summary: Creates or fills a table from CSV, TSV, JSON or NDJSON, or adds the tables of a SQLite file.
       description: All rows are imported, or none. The body may be compressed with gzip. See docs/import.md.
-      parameters:
+      parameters: &importParameters
         - { name: table, in: query, schema: { type: string }, example: imported, description: The table. }
         - { name: name, in: query, schema: { type: string }, description: "The file's name, from which the table's name is derived if table is omitted." }
         - { name: format, in: query, schema: { type: string, enum: [csv, tsv, json, ndjson, sqlite] } }
@@ -274,14 +287,15 @@ paths:
         - { name: quote, in: query, schema: { type: string }, description: "The quote character, none, or loose." }
         - { name: skip, in: query, schema: { type: integer }, description: Lines to skip at the start. }
         - { name: skip-last, in: query, schema: { type: integer }, description: Lines to skip at the end. }
-        - { name: header, in: query, schema: { type: string, enum: ["true", "false", match] } }
+        - { name: header, in: query, schema: { type: string, enum: ["true", "false", match, ""] }, allowEmptyValue: true }
+        - { name: no-header, in: query, schema: { type: boolean }, allowEmptyValue: true, description: The same as header=false. }
         - { name: ragged, in: query, schema: { type: boolean }, allowEmptyValue: true, description: Allow rows with fewer or more fields. }
         - { name: exact, in: query, schema: { type: boolean }, allowEmptyValue: true, description: The file is an export with exact. }
         - { name: dry-run, in: query, schema: { type: boolean }, allowEmptyValue: true, description: "Change nothing, and return the first rows." }
         - { name: foreign_keys, in: query, schema: { type: boolean }, description: "As the pragma. Default: the cluster's foreignKeys." }
         - { name: recursive_triggers, in: query, schema: { type: boolean }, description: As the pragma. }
         - { name: ignore_check_constraints, in: query, schema: { type: boolean }, description: As the pragma. }
-        - { name: decimal, in: query, schema: { type: string, enum: [point, comma] } }
+        - { name: decimal, in: query, schema: { type: string, enum: [point, comma, ".", ","] } }
         - { name: "null", in: query, schema: { type: string }, description: The text that means NULL. }
         - { name: text, in: query, schema: { type: string }, description: "Columns to keep as text, or *." }
         - { name: key, in: query, schema: { type: string }, description: "The JSON key that holds the rows, such as result.records." }
@@ -321,10 +335,9 @@ paths:
       tags: [Whole databases]
       operationId: previewImport
       x-role: write
-      summary: The same as /db/import with dry-run, and takes all its parameters.
+      summary: The same as /db/import with dry-run.
       description: An older node answers 404 here, whereas it would ignore dry-run and import the file.
-      parameters:
-        - { name: table, in: query, schema: { type: string }, example: previewed, description: The table. }
+      parameters: *importParameters
       requestBody:
         required: true
         content:
@@ -350,6 +363,8 @@ paths:
       x-role: metrics
       summary: Returns the status of all nodes. Requires the role metrics.
       description: The nodes are polled at most once a second, and only while there are requests.
+      parameters:
+        - $ref: "#/components/parameters/adminTimeout"
       responses:
         "200": { $ref: "#/components/responses/ClusterState" }
         default: { $ref: "#/components/responses/Problem" }
@@ -359,6 +374,8 @@ paths:
       operationId: slow
       x-role: read
       summary: Returns the latest 200 slow statements of each node. Requires the role read.
+      parameters:
+        - $ref: "#/components/parameters/adminTimeout"
       responses:
         "200": { $ref: "#/components/responses/SlowStatements" }
         default: { $ref: "#/components/responses/Problem" }
@@ -369,6 +386,8 @@ paths:
       x-role: read
       summary: Returns the statements of all nodes by their shape, with their times and plans. Requires the role read.
       description: Totals are since each node started. At most 1,000 shapes are listed.
+      parameters:
+        - $ref: "#/components/parameters/adminTimeout"
       responses:
         "200": { $ref: "#/components/responses/Statements" }
         default: { $ref: "#/components/responses/Problem" }
@@ -452,6 +471,8 @@ paths:
       operationId: login
       x-role: metrics
       summary: Exchanges a name and a password for a token that is valid for eight hours.
+      parameters:
+        - $ref: "#/components/parameters/adminTimeout"
       responses:
         "200":
           description: The user's name, role and token. There is no token if the cluster has no users.
@@ -470,6 +491,8 @@ paths:
       tags: [Cluster]
       operationId: members
       summary: Lists the members and the leader.
+      parameters:
+        - $ref: "#/components/parameters/adminTimeout"
       responses:
         "200": { $ref: "#/components/responses/Members" }
     post:
@@ -583,6 +606,8 @@ paths:
       tags: [Cluster]
       operationId: settings
       summary: Returns the cluster-wide limits and defaults.
+      parameters:
+        - $ref: "#/components/parameters/adminTimeout"
       responses:
         "200": { $ref: "#/components/responses/Settings" }
     post:
@@ -605,6 +630,8 @@ paths:
       tags: [Cluster]
       operationId: users
       summary: Lists the users.
+      parameters:
+        - $ref: "#/components/parameters/adminTimeout"
       responses:
         "200": { $ref: "#/components/responses/Users" }
     post:
@@ -645,6 +672,7 @@ paths:
           application/json:
             schema:
               type: object
+              additionalProperties: false
               properties:
                 days: { type: integer, default: 365, description: How long the token is valid. }
             example: { days: 90 }
@@ -690,6 +718,8 @@ paths:
       tags: [Cluster]
       operationId: leftOut
       summary: Lists the skipped log entries, and the statements that are refused because of them.
+      parameters:
+        - $ref: "#/components/parameters/adminTimeout"
       responses:
         "200": { $ref: "#/components/responses/LeftOut" }
         default: { $ref: "#/components/responses/Problem" }
@@ -707,6 +737,7 @@ paths:
             schema:
               type: object
               required: [index]
+              additionalProperties: false
               properties:
                 index: { type: integer, format: int64 }
                 missing: { $ref: "#/components/schemas/NodeIds" }
@@ -802,6 +833,8 @@ paths:
       tags: [Cluster]
       operationId: backupStatus
       summary: Returns the status of the continuous backup, as reported by the leader.
+      parameters:
+        - $ref: "#/components/parameters/adminTimeout"
       responses:
         "200": { $ref: "#/components/responses/Backup" }
         default: { $ref: "#/components/responses/Problem" }
@@ -809,6 +842,8 @@ paths:
       tags: [Cluster]
       operationId: backupNow
       summary: Starts a base backup and a trial restore now.
+      parameters:
+        - $ref: "#/components/parameters/adminTimeout"
       responses:
         "200": { $ref: "#/components/responses/Backup" }
         default: { $ref: "#/components/responses/Problem" }
@@ -890,6 +925,11 @@ paths:
           schema: { type: string }
           description: Return only this part, such as store.leader.
         - $ref: "#/components/parameters/pretty"
+        - name: q
+          in: query
+          style: deepObject
+          schema: { type: object }
+          description: What rqlite-js sends about its own call. It has no effect.
       responses:
         "200": { $ref: "#/components/responses/Described" }
   /nodes:
@@ -906,9 +946,10 @@ paths:
           description: Include learners.
         - name: ver
           in: query
-          schema: { type: string }
+          schema: { type: string, enum: ["1", "2"] }
           description: With 2, the nodes are returned as a list.
         - $ref: "#/components/parameters/pretty"
+        - $ref: "#/components/parameters/timeout"
       responses:
         "200": { $ref: "#/components/responses/Described" }
   /leader:
@@ -919,6 +960,7 @@ paths:
       summary: Describes the leader as rqlite does.
       parameters:
         - $ref: "#/components/parameters/pretty"
+        - $ref: "#/components/parameters/timeout"
       responses:
         "200": { $ref: "#/components/responses/Described" }
         "503": { $ref: "#/components/responses/NotDone" }
@@ -1027,6 +1069,63 @@ components:
       in: query
       schema: { type: string, enum: [",", ";", "|", "\t"] }
       description: The CSV column separator.
+    atomic:
+      name: atomic
+      in: query
+      schema: { type: boolean }
+      allowEmptyValue: true
+      description: The same as transaction.
+    wait:
+      name: wait
+      in: query
+      schema: { type: boolean }
+      allowEmptyValue: true
+      description: With queue, allows an empty array of statements.
+    freshness_strict:
+      name: freshness_strict
+      in: query
+      schema: { type: boolean }
+      allowEmptyValue: true
+      description: Makes a read at level none or auto linearizable. Requires freshness.
+    redirect:
+      name: redirect
+      in: query
+      schema: { type: boolean }
+      allowEmptyValue: true
+      description: For rqlite's clients. It has no effect, as every node answers by itself.
+    db_timeout:
+      name: db_timeout
+      in: query
+      schema: { type: string }
+      description: Like timeout. The shorter of the two counts.
+    fmt:
+      name: fmt
+      in: query
+      schema: { type: string, enum: [binary, sql, delete] }
+      description: A SQLite file (binary, or delete as in rqlite), or SQL text. The default is binary, and sql at /dump.
+    tables:
+      name: tables
+      in: query
+      schema: { type: string }
+      description: A comma-separated list of the tables to export. Requires SQL text.
+    compress:
+      name: compress
+      in: query
+      schema: { type: boolean }
+      allowEmptyValue: true
+      description: Compress with gzip.
+    vacuum:
+      name: vacuum
+      in: query
+      schema: { type: boolean }
+      allowEmptyValue: true
+      description: Leave out free pages; takes longer.
+    backupNoLeader:
+      name: noleader
+      in: query
+      schema: { type: boolean }
+      allowEmptyValue: true
+      description: Use this node's copy, which may lack the latest writes.
     idempotencyKey:
       name: Idempotency-Key
       in: header

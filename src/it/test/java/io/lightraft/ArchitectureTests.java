@@ -59,6 +59,7 @@ class ArchitectureTests {
             entry("load.source", Set.of("sql", "backup", "jdbc")),
             entry("server", Set.of("common", "node", "sql")),
             entry("server.access", Set.of("common", "node", "sql")),
+            entry("server.parameter", Set.of("common", "sql")),
             entry("server.format", Set.of("common")),
             entry(
                     "server.shell",
@@ -68,13 +69,30 @@ class ArchitectureTests {
                     Set.of("common", "node", "sql", "server", "server.access", "server.format", "server.shell")),
             entry(
                     "server.http",
-                    Set.of("common", "node", "sql", "backup", "load", "server", "server.access", "server.format")),
-            entry("server.hrana", Set.of("common", "node", "sql", "server", "server.access")),
-            entry("server.changes", Set.of("common", "node", "sql", "server", "server.access")),
-            entry("server.console", Set.of("common", "node", "sql", "server.access")),
+                    Set.of(
+                            "common",
+                            "node",
+                            "sql",
+                            "backup",
+                            "load",
+                            "server",
+                            "server.access",
+                            "server.format",
+                            "server.parameter")),
+            entry("server.hrana", Set.of("common", "node", "sql", "server", "server.access", "server.parameter")),
+            entry("server.changes", Set.of("common", "node", "sql", "server", "server.access", "server.parameter")),
+            entry("server.console", Set.of("common", "node", "sql", "server.access", "server.parameter")),
             entry(
                     "server.admin",
-                    Set.of("common", "node", "sql", "backup", "server", "server.access", "server.console")),
+                    Set.of(
+                            "common",
+                            "node",
+                            "sql",
+                            "backup",
+                            "server",
+                            "server.access",
+                            "server.console",
+                            "server.parameter")),
             entry("app.config", Set.of("common", "node", "sql", "backup")));
 
     /** The packages that assemble the others, and so may depend on all of them. */

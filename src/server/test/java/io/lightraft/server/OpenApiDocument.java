@@ -1,12 +1,18 @@
 package io.lightraft.server;
 
+import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
+import io.lightraft.server.parameter.Parameter;
+import io.lightraft.server.parameter.Parameters;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import org.assertj.core.groups.Tuple;
 import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -73,6 +79,28 @@ public final class OpenApiDocument {
                 }
             }
             return target;
+        }
+
+        /** Asserts that the document lists exactly these query parameters, with their types and values. */
+        public void assertTakes(Parameters parameters) {
+            List<Tuple> documented = new ArrayList<>();
+            for (JsonNode reference : definition.path("parameters")) {
+                JsonNode parameter = resolve(reference);
+                if (parameter.get("in").asString().equals("query")) {
+                    documented.add(tuple(
+                            parameter.get("name").asString(),
+                            parameter.at("/schema/type").asString().toUpperCase(Locale.ROOT),
+                            parameter
+                                    .at("/schema/enum")
+                                    .valueStream()
+                                    .map(JsonNode::asString)
+                                    .collect(toSet())));
+                }
+            }
+            assertThat(parameters.declared())
+                    .as("parameters of %s", this)
+                    .extracting(Parameter::name, each -> each.type().name(), each -> Set.copyOf(each.choices()))
+                    .containsExactlyInAnyOrderElementsOf(documented);
         }
 
         /** The body of the example; empty when there is none. */

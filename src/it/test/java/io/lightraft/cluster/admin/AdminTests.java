@@ -361,8 +361,8 @@ class AdminTests {
         awaitAllVoters();
         int leader = cluster.awaitLeader();
         Map<String, Integer> statusByQuery = new TreeMap<>(
-                Map.of("timeout=-5s", 400, "timeout=-1", 400, "timeout=2562047h", 422, "a=%", 422, "a=%zz%41", 422));
-        "\"<>[\\]^`{|}".chars().forEach(c -> statusByQuery.put("timeout=5s&a=" + (char) c, 422));
+                Map.of("timeout=-5s", 400, "timeout=-1", 400, "timeout=2562047h", 422, "a=%", 400, "a=%zz%41", 400));
+        "\"<>[\\]^`{|}".chars().forEach(c -> statusByQuery.put("timeout=5s&a=" + (char) c, 400));
 
         for (int node : List.of(leader, (leader + 1) % 3)) {
             Map<String, Integer> answered = new TreeMap<>();

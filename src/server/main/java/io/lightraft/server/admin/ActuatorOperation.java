@@ -71,12 +71,17 @@ public final class ActuatorOperation {
     }
 
     /**
-     * Runs the call, and returns what is written as JSON. Arguments that it doesn't take are ignored.
+     * Runs the call, and returns what is written as JSON.
      *
      * @throws ResponseStatusException if an argument is missing or wrong, or names something that isn't there
      * @throws ReplicaException if the cluster can't do it
      */
     public Object run(Supplier<AdminNode> node, Map<Argument, ?> arguments, Duration timeout) {
+        for (Argument argument : Argument.values()) {
+            if (arguments.get(argument) != null && !takes(argument)) {
+                throw Problem.badRequest(alias.name() + " takes no " + argument.key + ". Nothing was done.");
+            }
+        }
         Iterator<String> unfilled =
                 new UriTemplate(call.path()).getVariableNames().iterator();
         Map<String, String> variables = new LinkedHashMap<>();

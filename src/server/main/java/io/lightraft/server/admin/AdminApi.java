@@ -64,6 +64,9 @@ public final class AdminApi implements HttpRequestHandler {
     private void answer(AdminCall call, AdminRequest request, HttpServletResponse response) throws IOException {
         byte[] json;
         try {
+            if (!call.takesBody()) {
+                request.refuseBody();
+            }
             json = JsonMapper.shared().writeValueAsBytes(call.action().answer(node, request));
         } catch (UncheckedIOException e) {
             throw requireNonNull(e.getCause()); // Tomcat recognizes a malformed body by its own exception

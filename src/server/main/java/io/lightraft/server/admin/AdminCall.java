@@ -13,9 +13,11 @@ import org.springframework.http.HttpMethod;
  *
  * @param path the path below {@code /admin/}; a part in braces is a variable
  * @param needsLeader whether the action forwards the request to the leader
+ * @param takesBody whether its action reads a JSON body, and refuses the fields that it doesn't know
  * @param aliases what the starter's actuator endpoint offers of it
  */
-record AdminCall(HttpMethod method, String path, boolean needsLeader, Action action, List<Alias> aliases) {
+record AdminCall(
+        HttpMethod method, String path, boolean needsLeader, Action action, boolean takesBody, List<Alias> aliases) {
 
     /** Runs a call, and returns what is written as JSON. It blocks, and throws what {@link Problem} reports. */
     interface Action {
@@ -27,13 +29,13 @@ record AdminCall(HttpMethod method, String path, boolean needsLeader, Action act
 
     /** Returns a call that runs on the node that has received it. */
     static AdminCall call(HttpMethod method, String path, Action action) {
-        return new AdminCall(method, path, false, action, List.of());
+        return new AdminCall(method, path, false, action, false, List.of());
     }
 
     /** Returns a call that other nodes forward to the leader. */
     static AdminCall onLeader(HttpMethod method, String path, Action action) {
         Action forwarding = (node, request) -> node.forwarding().answer(node, request, action);
-        return new AdminCall(method, path, true, forwarding, List.of());
+        return new AdminCall(method, path, true, forwarding, false, List.of());
     }
 
     /** Returns a call that changes the members on the leader, under the {@link MemberPolicy}. */
@@ -46,7 +48,12 @@ record AdminCall(HttpMethod method, String path, boolean needsLeader, Action act
                     ? run.get()
                     : node.members().guard(() -> change.apply(request), request.timeout(), run);
         };
-        return new AdminCall(method, path, true, guarded, List.of());
+        return new AdminCall(method, path, true, guarded, false, List.of());
+    }
+
+    /** Lets the call take a JSON body. Any other call refuses one. */
+    AdminCall withBody() {
+        return new AdminCall(method, path, needsLeader, action, true, aliases);
     }
 
     /** Offers the call at {@code /actuator/lightraft/NAME} too: as a GET if it is one, and otherwise as a POST. */
@@ -62,6 +69,7 @@ record AdminCall(HttpMethod method, String path, boolean needsLeader, Action act
                 path,
                 needsLeader,
                 action,
+                takesBody,
                 Stream.concat(aliases.stream(), Stream.of(alias)).toList());
     }
 

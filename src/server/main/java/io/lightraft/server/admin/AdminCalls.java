@@ -32,8 +32,10 @@ final class AdminCalls {
             // Members
             call(GET, "members", (node, request) -> node.admin().members()),
             changingMembers(POST, "members", request -> MemberRequest.add(MemberBodies.node(request.json())))
+                    .withBody()
                     .actuator("add", NODE_ID),
-            changingMembers(POST, "members/change", request -> MemberBodies.change(request.json())),
+            changingMembers(POST, "members/change", request -> MemberBodies.change(request.json()))
+                    .withBody(),
             changingMembers(DELETE, "members/{id}", request -> MemberRequest.remove(request.pathNodeId()))
                     .actuator("remove", NODE_ID),
             changingMembers(POST, "members/{id}/promote", request -> MemberRequest.promote(request.pathNodeId())),
@@ -42,13 +44,14 @@ final class AdminCalls {
                             POST,
                             "leader",
                             (node, request) -> node.admin().transferLeadership(request.nodeId(), request.timeout()))
+                    .withBody()
                     .actuator("leader", NODE_ID),
             // Files and repairs
             call(POST, "snapshot", (node, request) -> node.admin().takeSnapshot(request.timeout())),
             call(POST, "vacuum", (node, request) -> node.admin().vacuum(request.timeout()))
                     .actuator("vacuum"),
             call(GET, "skip", (node, request) -> node.admin().skipped()),
-            call(POST, "skip", OperationActions::skip).actuator("skip", INDEX, MISSING),
+            call(POST, "skip", OperationActions::skip).withBody().actuator("skip", INDEX, MISSING),
             call(DELETE, "skip/{index}", OperationActions::allow)
                     .actuator("allow", OperationActions::allowIfRefused, INDEX),
             call(POST, "verify", (node, request) -> node.admin().verify(request.timeoutOr(VERIFY_TIMEOUT)))
@@ -57,6 +60,7 @@ final class AdminCalls {
                             POST,
                             "trust",
                             (node, request) -> node.admin().trust(request.nodeId(), request.timeoutOr(VERIFY_TIMEOUT)))
+                    .withBody()
                     .actuator("trust", NODE_ID),
             // The change feed and transactions
             call(GET, "changes", (node, request) -> node.admin().changes(request.timeout()))
@@ -68,12 +72,13 @@ final class AdminCalls {
             // Settings and users change through the log, so any node accepts them
             call(GET, "settings", SettingsActions::show).actuator("leases", SettingsActions::showLeases),
             call(POST, "settings", SettingsActions::change)
+                    .withBody()
                     .actuator("leases", SettingsActions::changeLeases, READ_LEASES)
                     .actuator("statistics", SettingsActions::changeAndRepeat, AUTO_ANALYZE),
             call(GET, "users", UserActions::list),
-            call(POST, "users", UserActions::save),
+            call(POST, "users", UserActions::save).withBody(),
             call(DELETE, "users/{name}", UserActions::remove),
-            call(POST, "users/{name}/tokens", UserActions::newToken),
+            call(POST, "users/{name}/tokens", UserActions::newToken).withBody(),
             call(DELETE, "users/{name}/tokens/{token}", UserActions::removeToken),
             // The continuous backup
             call(GET, "backup", BackupActions::status).actuator("backups"),

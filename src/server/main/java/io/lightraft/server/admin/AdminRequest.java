@@ -4,6 +4,7 @@ import io.lightraft.common.NodeId;
 import io.lightraft.server.JsonErrors;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import tools.jackson.core.JacksonException;
@@ -78,6 +79,22 @@ record AdminRequest(String route, Map<String, String> variables, Origin origin) 
             throw Problem.badRequest("the body is not JSON" + JsonErrors.positionAndCause(e));
         }
         throw Problem.badRequest("the body must be a JSON object, such as {\"nodeId\":1}.");
+    }
+
+    /** Refuses a body that says anything, as the call would do something else than its sender meant. */
+    void refuseBody() {
+        if (origin.body().length > 0 && !json().isEmpty()) {
+            throw Problem.badRequest(route + " takes no body. Nothing was done.");
+        }
+    }
+
+    static void refuseUnknownFields(JsonNode json, List<String> known) {
+        for (String name : json.propertyNames()) {
+            if (!known.contains(name)) {
+                throw Problem.badRequest(
+                        "unknown field '" + name + "'. Valid fields: " + String.join(", ", known) + ".");
+            }
+        }
     }
 
     /** Returns the node id in the body, which must have no other field. */

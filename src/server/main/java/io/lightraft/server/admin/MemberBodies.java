@@ -20,7 +20,8 @@ final class MemberBodies {
 
     /** Parses {@code {"nodeId":N}}, optionally with any of the node's addresses. */
     static NodeAddresses node(JsonNode json) {
-        refuseUnknown(json, List.of("nodeId", "clientAddress", "rpcAddress", "httpAddress", "staysLearner"));
+        AdminRequest.refuseUnknownFields(
+                json, List.of("nodeId", "clientAddress", "rpcAddress", "httpAddress", "staysLearner"));
         JsonNode id = json.get("nodeId");
         if (id == null) {
             throw Problem.badRequest(
@@ -61,7 +62,7 @@ final class MemberBodies {
      * object as for {@link #node}.
      */
     static MemberRequest change(JsonNode json) {
-        refuseUnknown(json, List.of("add", "promote", "demote", "remove"));
+        AdminRequest.refuseUnknownFields(json, List.of("add", "promote", "demote", "remove"));
         MemberRequest request = new MemberRequest(
                 all(
                         json,
@@ -86,14 +87,5 @@ final class MemberBodies {
             throw Problem.badRequest("'" + name + "' must be an array of nodeIds.");
         }
         return values.valueStream().map(read).toList();
-    }
-
-    private static void refuseUnknown(JsonNode json, List<String> known) {
-        for (String name : json.propertyNames()) {
-            if (!known.contains(name)) {
-                throw Problem.badRequest(
-                        "unknown field '" + name + "'. Valid fields: " + String.join(", ", known) + ".");
-            }
-        }
     }
 }

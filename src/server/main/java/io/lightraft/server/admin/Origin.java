@@ -2,7 +2,9 @@ package io.lightraft.server.admin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.lightraft.common.DurationText;
+import io.lightraft.server.parameter.Arguments;
+import io.lightraft.server.parameter.Parameter;
+import io.lightraft.server.parameter.Parameters;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,7 +12,6 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.server.ResponseStatusException;
-import org.springframework.web.util.UriComponentsBuilder;
 
 /** Where an {@link AdminRequest} comes from, which decides how its body and its timeout are read. */
 sealed interface Origin {
@@ -36,19 +37,26 @@ sealed interface Origin {
         }
     }
 
-    /** The http port. The servlet's parameters are not used, as they would consume the body as a form. */
+    /** The http port. */
     final class Http implements Origin {
 
         /** The header that counts how often a request was forwarded. */
         static final String HOPS_HEADER = "Lightraft-Forwarded";
 
+        private static final Parameter<Duration> TIMEOUT = Parameter.duration("timeout");
+
+        /** The parameters of every call. */
+        static final Parameters PARAMETERS = Parameters.of(TIMEOUT);
+
         private static final int MAX_BODY_BYTES = 64 << 10;
 
         private final HttpServletRequest request;
+        private final Arguments arguments;
         private byte @Nullable [] body;
 
         Http(HttpServletRequest request) {
             this.request = request;
+            arguments = PARAMETERS.read(request);
         }
 
         HttpServletRequest request() {
@@ -72,20 +80,7 @@ sealed interface Origin {
 
         @Override
         public Duration timeoutOr(Duration otherwise) {
-            @Nullable
-            String given = UriComponentsBuilder.newInstance()
-                    .query(request.getQueryString())
-                    .build()
-                    .getQueryParams()
-                    .getFirst("timeout");
-            if (given == null) {
-                return otherwise;
-            }
-            Duration timeout = DurationText.parseOrSeconds(given);
-            if (timeout == null || timeout.isNegative()) {
-                throw Problem.badRequest("timeout must be a duration that is not negative, such as 500ms, 10s or 1m.");
-            }
-            return timeout;
+            return arguments.getOr(TIMEOUT, otherwise);
         }
 
         @Override

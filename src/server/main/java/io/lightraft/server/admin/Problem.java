@@ -2,6 +2,7 @@ package io.lightraft.server.admin;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.lightraft.node.api.ReplicaException;
+import io.lightraft.server.parameter.InvalidParameterException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -74,6 +75,8 @@ final class Problem {
         } else if (failure instanceof BadRequestException) { // thrown by Tomcat while it reads a body
             status = HttpStatus.BAD_REQUEST;
             detail = "the body is not valid HTTP, or ends too early: " + detail;
+        } else if (failure instanceof InvalidParameterException) {
+            status = HttpStatus.BAD_REQUEST;
         } else if (failure instanceof ReplicaException.Rejected) {
             status = HttpStatus.UNPROCESSABLE_CONTENT;
         } else if (failure instanceof ReplicaException.Busy) {

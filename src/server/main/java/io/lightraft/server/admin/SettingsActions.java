@@ -1,12 +1,16 @@
 package io.lightraft.server.admin;
 
 import io.lightraft.node.api.LeaseMode;
+import io.lightraft.sql.connection.ClusterLimits;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
 /** The actions for the settings that all nodes share, which are written as {@code {"statementBytes":33554432, …}}. */
 final class SettingsActions {
+
+    private static final Set<String> SWITCHES = Set.of("foreignKeys", ClusterLimits.AUTO_ANALYZE);
 
     private SettingsActions() {}
 
@@ -52,7 +56,7 @@ final class SettingsActions {
                         name,
                         LeaseMode.ofLabel(value.isString() ? value.asString() : value.toString())
                                 .number());
-            } else if (value.isBoolean()) {
+            } else if (value.isBoolean() && SWITCHES.contains(name)) {
                 changes.put(name, value.asBoolean() ? 1L : 0L);
             } else if (value.isIntegralNumber() && value.canConvertToLong()) {
                 changes.put(name, value.asLong());

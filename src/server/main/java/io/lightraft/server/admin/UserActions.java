@@ -5,7 +5,6 @@ import io.lightraft.server.access.Users.Limits;
 import io.lightraft.server.access.Users.UserDescription;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -57,10 +56,7 @@ final class UserActions {
 
     static Object save(AdminNode node, AdminRequest request) {
         JsonNode json = request.json();
-        if (!Set.of("name", "role", "password", "workMs", "statements").containsAll(json.propertyNames())) {
-            throw Problem.badRequest(
-                    "the body has an unknown field. Valid fields: name, role, password, workMs and" + " statements.");
-        }
+        AdminRequest.refuseUnknownFields(json, List.of("name", "role", "password", "workMs", "statements"));
         String name = text(json, "name");
         String role = text(json, "role");
         if (name == null || role == null) {
@@ -97,7 +93,9 @@ final class UserActions {
     }
 
     static Object newToken(AdminNode node, AdminRequest request) {
-        JsonNode days = request.json().path("days");
+        JsonNode json = request.json();
+        AdminRequest.refuseUnknownFields(json, List.of("days"));
+        JsonNode days = json.path("days");
         if (!days.isMissingNode() && (!days.isInt() || days.asInt() < 1 || days.asInt() > MAX_DAYS)) {
             throw Problem.badRequest("days must be a number from 1 to " + MAX_DAYS + ".");
         }

@@ -9,6 +9,9 @@ import io.lightraft.server.access.TooManyLoginsException;
 import io.lightraft.server.access.User;
 import io.lightraft.server.access.UserRole;
 import io.lightraft.server.access.UsersUnknownException;
+import io.lightraft.server.parameter.InvalidParameterException;
+import io.lightraft.server.parameter.Parameter;
+import io.lightraft.server.parameter.Parameters;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.command.ErrorCode;
 import io.lightraft.sql.command.SqlErrors;
@@ -23,8 +26,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Answers {@code GET /db/changes}: checks the request, runs its {@link ChangeStream}, and reports why that ended.
@@ -33,6 +34,19 @@ public final class ChangesApi {
 
     private static final Duration HEARTBEAT = Duration.ofSeconds(10);
     private static final Duration DEFAULT_STALL_TIME = Duration.ofSeconds(30);
+
+    private static final Parameter<String> TOKEN = Parameter.text(Credentials.TOKEN_PARAMETER);
+
+    /** {@link FeedQuery} gives them their meaning, as the driver sends the same ones in a PRAGMA. */
+    public static final Parameters PARAMETERS = Parameters.of(
+            Parameter.text("after"),
+            Parameter.text("tables"),
+            Parameter.count("limit"),
+            Parameter.duration("wait"),
+            Parameter.text("consumer"),
+            Parameter.text("holder"),
+            Parameter.flag("release"),
+            TOKEN);
 
     /** The client's login is no longer valid. */
     private static final class LoggedOutException extends RuntimeException {
@@ -90,7 +104,7 @@ public final class ChangesApi {
     }
 
     private void answer(HttpServletRequest request, FeedClient client, EventWriter out) throws IOException {
-        FeedQuery given = FeedQuery.parse(withoutToken(Objects.requireNonNullElse(request.getQueryString(), "")));
+        FeedQuery given = queryOf(request);
         String resumed = request.getHeader("Last-Event-ID");
         FeedQuery query = resumed == null || resumed.isEmpty() ? given : given.withAfter(resumed);
         checkLogin(request, query);
@@ -110,10 +124,12 @@ public final class ChangesApi {
         }
     }
 
-    private static String withoutToken(String query) {
-        return Stream.of(query.split("&", -1))
-                .filter(pair -> !pair.startsWith(Credentials.TOKEN_PARAMETER + "="))
-                .collect(Collectors.joining("&"));
+    private static FeedQuery queryOf(HttpServletRequest request) {
+        try {
+            return FeedQuery.parse(PARAMETERS.read(request).encodedWithout(TOKEN));
+        } catch (InvalidParameterException e) {
+            throw new FeedException(FeedException.Reason.INVALID, e.text());
+        }
     }
 
     /** Checks the login again: a stream can outlive its user, its token or its role. */

@@ -2,6 +2,7 @@ package io.lightraft.server.console;
 
 import io.lightraft.server.access.Route;
 import io.lightraft.server.access.UserRole;
+import io.lightraft.server.parameter.Parameters;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
+import org.springframework.web.HttpRequestHandler;
 
 /**
  * Serves the console's files below {@code /console/}, and redirects browsers there from {@code /}. Anyone may read the
@@ -71,10 +73,11 @@ public final class ConsolePages {
     }
 
     public List<Route> routes() {
+        HttpRequestHandler redirect = Parameters.NONE.checkedBefore(ConsolePages::redirect);
         return List.of(
-                new Route("/", UserRole.ANYBODY, ConsolePages::redirect, ConsolePages::wantsHtml),
-                new Route("/console", UserRole.ANYBODY, ConsolePages::redirect),
-                new Route(PATH + "*", UserRole.ANYBODY, this::serve));
+                new Route("/", UserRole.ANYBODY, redirect, ConsolePages::wantsHtml),
+                new Route("/console", UserRole.ANYBODY, redirect),
+                new Route(PATH + "*", UserRole.ANYBODY, Parameters.NONE.checkedBefore(this::serve)));
     }
 
     /** Whether the request comes from a browser. Browsers ask for HTML, programs don't. */

@@ -9,6 +9,7 @@ import io.lightraft.server.NodeClient;
 import io.lightraft.server.access.Login;
 import io.lightraft.server.access.Route;
 import io.lightraft.server.access.UserRole;
+import io.lightraft.server.parameter.Parameters;
 import io.lightraft.sql.SqlEngine;
 import java.time.Duration;
 import java.util.Collections;
@@ -91,7 +92,7 @@ public final class HranaApi implements AutoCloseable {
                 new Route("/v2/pipeline", UserRole.READ, pipeline),
                 new Route("/v3/pipeline", UserRole.READ, heartbeats.before(pipeline)),
                 new Route("/v3/cursor", UserRole.READ, cursor),
-                new Route(Frames.PATH, UserRole.READ, frames),
+                new Route(Frames.PATH, UserRole.READ, Parameters.NONE.checkedBefore(frames)),
                 new Route("/", UserRole.READ, root()),
                 new Route("/health", UserRole.ANYBODY, text("")),
                 new Route("/version", UserRole.ANYBODY, text(version == null ? "Lightraft" : "Lightraft " + version)));
@@ -123,7 +124,8 @@ public final class HranaApi implements AutoCloseable {
     }
 
     private static HttpRequestHandler text(String text) {
-        return (request, response) -> response.getWriter().print(text);
+        return Parameters.NONE.checkedBefore(
+                (request, response) -> response.getWriter().print(text));
     }
 
     /** The routes. Users who may only read get streams that only read. */

@@ -1,14 +1,17 @@
 package io.lightraft.server.hrana;
 
-import io.lightraft.common.DurationText;
 import io.lightraft.node.api.ReplicaException;
+import io.lightraft.server.parameter.Arguments;
+import io.lightraft.server.parameter.InvalidParameterException;
+import io.lightraft.server.parameter.Parameter;
+import io.lightraft.server.parameter.Parameters;
 import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.ReadOptions;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,52 +26,35 @@ record RequestOptions(ReadOptions reading, boolean driver) {
     static final String CLIENT_HEADER = "Lightraft-Client";
     static final String KEY_HEADER = "Idempotency-Key";
 
+    static final Parameter<String> BATON = Parameter.text("baton");
+    private static final Parameter<Duration> TIMEOUT = Parameter.duration("timeout");
+    private static final Parameter<Duration> FRESHNESS = Parameter.duration("freshness");
+
+    /** Some of libSQL's clients pass on the options that their user has written into the URL. */
+    private static final Parameters PARAMETERS = Parameters.of(TIMEOUT, Parameter.LEVEL, FRESHNESS, BATON)
+            .ignoring(List.of(
+                    Parameter.text("authToken"),
+                    Parameter.text("auth_token"),
+                    Parameter.text("jwt"),
+                    Parameter.flag("tls")));
+
     /**
      * Reads the options of a request.
      *
-     * @throws HranaException if the timeout or the level is not valid
+     * @throws HranaException if a parameter is unknown or invalid
      */
     static RequestOptions of(HttpServletRequest request) {
-        String timeout = parameter(request, "timeout");
-        String level = parameter(request, "level");
-        Duration freshness = freshness(request);
-        Duration limit = timeout == null ? ReadOptions.DEFAULT.timeout() : DurationText.parseOrSeconds(timeout);
-        ReadLevel readLevel = level == null ? ReadLevel.LINEARIZABLE : parseLevel(level);
-        if (limit == null || readLevel == null) {
-            throw invalid(timeout, level);
-        }
-        boolean driver = "jdbc".equals(request.getHeader(CLIENT_HEADER));
-        return new RequestOptions(new ReadOptions(readLevel, freshness, limit, timeout != null), driver);
-    }
-
-    private static HranaException invalid(@Nullable String timeout, @Nullable String level) {
-        StringJoiner given = new StringJoiner("&");
-        if (timeout != null) {
-            given.add("timeout=" + timeout);
-        }
-        if (level != null) {
-            given.add("level=" + level);
-        }
-        return new HranaException(
-                "invalid ?" + given + ". timeout must be a duration such as 2500ms or 2s, and level one of none, weak,"
-                        + " auto, linearizable, strong.",
-                "ARGS_INVALID");
+        Arguments given = arguments(request);
+        ReadOptions reading = new ReadOptions(
+                given.getOr(Parameter.LEVEL, ReadLevel.LINEARIZABLE),
+                given.get(FRESHNESS),
+                given.getOr(TIMEOUT, ReadOptions.DEFAULT.timeout()),
+                given.get(TIMEOUT) != null);
+        return new RequestOptions(reading, "jdbc".equals(request.getHeader(CLIENT_HEADER)));
     }
 
     static RequestOptions ofDriver(ReadOptions reading) {
         return new RequestOptions(reading, true);
-    }
-
-    private static @Nullable Duration freshness(HttpServletRequest request) {
-        String text = parameter(request, "freshness");
-        if (text == null) {
-            return null;
-        }
-        Duration freshness = DurationText.parseOrSeconds(text);
-        if (freshness == null) {
-            throw new HranaException("freshness must be a duration such as 2500ms or 2s.", "ARGS_INVALID");
-        }
-        return freshness;
     }
 
     /**
@@ -92,16 +78,12 @@ record RequestOptions(ReadOptions reading, boolean driver) {
         }
     }
 
-    /**
-     * Returns a parameter of the URL, or null if there is none.
-     *
-     * @throws HranaException if any parameter of the URL can't be decoded
-     */
-    static @Nullable String parameter(HttpServletRequest request, String name) {
+    /** @throws HranaException if a parameter of the URL is unknown or invalid */
+    static Arguments arguments(HttpServletRequest request) {
         try {
-            return request.getQueryString() == null ? null : request.getParameter(name);
-        } catch (IllegalStateException e) {
-            throw new HranaException("invalid URL escape: write % itself as %25. Nothing was done.", "ARGS_INVALID");
+            return PARAMETERS.read(request);
+        } catch (InvalidParameterException e) {
+            throw new HranaException(e.text(), "ARGS_INVALID");
         }
     }
 

@@ -12,12 +12,10 @@ import org.springframework.web.util.UriComponentsBuilder;
  */
 final class StreamUrl {
 
-    private static final String BATON = "baton";
-
     private StreamUrl() {}
 
     static @Nullable String baton(HttpServletRequest request) {
-        return RequestOptions.parameter(request, BATON);
+        return RequestOptions.arguments(request).get(RequestOptions.BATON);
     }
 
     /**
@@ -29,7 +27,7 @@ final class StreamUrl {
         if (baton == null) {
             return baton(request) == null ? null : ofServer(request).toUriString();
         }
-        return ofServer(request).queryParam(BATON, baton).toUriString();
+        return ofServer(request).queryParam(RequestOptions.BATON.name(), baton).toUriString();
     }
 
     /** This server's URL without a path, as the client sees it, from behind a proxy too. */

@@ -1,7 +1,15 @@
 package io.lightraft.server.http;
 
+import static io.lightraft.server.http.CommonParameters.NO_LEADER;
+import static io.lightraft.server.http.CommonParameters.REDIRECT;
+import static io.lightraft.server.http.CommonParameters.TIMEOUT;
+import static io.lightraft.server.http.CommonParameters.timeout;
+
 import io.lightraft.backup.dump.Backups;
 import io.lightraft.backup.dump.Backups.Backup;
+import io.lightraft.server.parameter.Arguments;
+import io.lightraft.server.parameter.Parameter;
+import io.lightraft.server.parameter.Parameters;
 import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.ReadOptions;
 import jakarta.servlet.http.HttpServletRequest;
@@ -10,7 +18,6 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
-import java.util.Objects;
 import java.util.zip.GZIPOutputStream;
 import org.springframework.util.StringUtils;
 
@@ -23,12 +30,24 @@ record BackupEndpoint(Backups backups, String defaultFormat) implements ApiHandl
 
     private static final int BUFFER_BYTES = 64 << 10;
 
+    /**
+     * {@code binary} and {@code delete} are the same here: rqlite distinguishes them by a setting of the file that anyone
+     * who opens it can change.
+     */
+    private static final Parameter<String> FMT = Parameter.choice("fmt", "binary", "sql", "delete");
+
+    private static final Parameter<String> TABLES = Parameter.text("tables");
+    private static final Parameter<Boolean> COMPRESS = Parameter.flag("compress");
+    private static final Parameter<Boolean> VACUUM = Parameter.flag("vacuum");
+    static final Parameters PARAMETERS = Parameters.of(FMT, TABLES, COMPRESS, VACUUM, NO_LEADER, TIMEOUT, REDIRECT);
+
     @Override
-    public void handle(HttpServletRequest request, QueryString query, HttpServletResponse response) throws IOException {
-        boolean text = isText(Objects.requireNonNullElse(query.get("fmt"), defaultFormat));
-        boolean packed = query.has("compress");
-        ReadLevel level = query.has("noleader") ? ReadLevel.NONE : ReadLevel.LINEARIZABLE;
-        try (Backup backup = take(new ReadOptions(level, null, query.timeout()), query.has("vacuum"))) {
+    public void handle(HttpServletRequest request, Arguments query, HttpServletResponse response) throws IOException {
+        boolean text = query.getOr(FMT, defaultFormat).equals("sql");
+        List<String> tables = tables(query, text);
+        boolean packed = query.isOn(COMPRESS);
+        ReadLevel level = query.isOn(NO_LEADER) ? ReadLevel.NONE : ReadLevel.LINEARIZABLE;
+        try (Backup backup = take(new ReadOptions(level, null, timeout(query)), query.isOn(VACUUM))) {
             LoginGuard.checkAgain(request); // the copy may be from after its user's removal
             response.setContentType(text && !packed ? "application/sql" : "application/octet-stream");
             if (!text && !packed) {
@@ -37,8 +56,7 @@ record BackupEndpoint(Backups backups, String defaultFormat) implements ApiHandl
             OutputStream out = new BufferedOutputStream(response.getOutputStream(), BUFFER_BYTES);
             OutputStream content = packed ? new GZIPOutputStream(out, BUFFER_BYTES) : out;
             if (text) {
-                String tables = query.get("tables");
-                backup.writeSqlTo(content, List.of(StringUtils.tokenizeToStringArray(tables, ",")));
+                backup.writeSqlTo(content, tables);
             } else {
                 backup.writeTo(content);
             }
@@ -54,17 +72,16 @@ record BackupEndpoint(Backups backups, String defaultFormat) implements ApiHandl
         }
     }
 
-    /**
-     * Whether the format is SQL text. {@code binary} and {@code delete} are the same here: rqlite distinguishes them by
-     * a setting of the file that anyone who opens it can change.
-     */
-    private static boolean isText(String format) {
-        if (format.equals("binary") || format.equals("delete")) {
-            return false;
+    /** Returns the tables to export; empty for the whole database. */
+    private static List<String> tables(Arguments query, boolean text) {
+        String given = query.get(TABLES);
+        List<String> tables = List.of(StringUtils.tokenizeToStringArray(given, ","));
+        if (given != null && tables.isEmpty()) {
+            throw HttpError.badRequest("tables is empty. Name a table, or leave it out to export all of them.");
         }
-        if (!format.equals("sql")) {
-            throw HttpError.badRequest("fmt must be sql or binary, not " + format);
+        if (given != null && !text) {
+            throw HttpError.badRequest("a SQLite file always has all tables. Add fmt=sql, or leave out tables.");
         }
-        return true;
+        return tables;
     }
 }

@@ -4,6 +4,8 @@ import io.lightraft.node.api.ReplicaException;
 import io.lightraft.server.format.OutputFormat;
 import io.lightraft.server.format.OutputMode;
 import io.lightraft.server.format.RowWriter;
+import io.lightraft.server.parameter.Arguments;
+import io.lightraft.server.parameter.Parameter;
 import io.lightraft.sql.api.ResultSink;
 import io.lightraft.sql.command.Column;
 import io.lightraft.sql.command.ErrorCode;
@@ -29,20 +31,23 @@ final class CsvReply implements ResultSink {
 
     private static final MediaType CSV = new MediaType("text", "csv");
 
+    private static final Parameter<Boolean> EXCEL = Parameter.flag("excel");
+    private static final Parameter<Boolean> EXACT = Parameter.flag("exact");
+    private static final Parameter<Boolean> NO_HEADERS = Parameter.flag("noheaders");
+    private static final Parameter<String> SEPARATOR = Parameter.choice("separator", ",", ";", "|", "\t");
+    static final List<Parameter<?>> PARAMETERS = List.of(EXCEL, EXACT, NO_HEADERS, SEPARATOR);
+
     private final OutputFormat format = new OutputFormat();
     private final Writer out;
     private @Nullable RowWriter rows;
     private @Nullable HttpError failure;
 
-    private CsvReply(QueryString query, HttpServletResponse response) throws IOException {
-        format.mode(query.has("excel") ? OutputMode.EXCEL : OutputMode.CSV, query.has("exact"));
-        format.headers(!query.has("noheaders"));
+    private CsvReply(Arguments query, HttpServletResponse response) throws IOException {
+        format.mode(query.isOn(EXCEL) ? OutputMode.EXCEL : OutputMode.CSV, query.isOn(EXACT));
+        format.headers(!query.isOn(NO_HEADERS));
         format.lineEnd("\r\n");
-        String separator = query.get("separator");
+        String separator = query.get(SEPARATOR);
         if (separator != null) {
-            if (!separator.matches("[,;|\\t]")) {
-                throw HttpError.badRequest("separator must be a comma, a semicolon, | or a tab");
-            }
             format.separator(separator);
         }
         out = new BufferedWriter(new OutputStreamWriter(response.getOutputStream(), StandardCharsets.UTF_8));
@@ -62,6 +67,14 @@ final class CsvReply implements ResultSink {
         }
     }
 
+    /** Refuses the options of CSV in a request that is answered with JSON. */
+    static void refuseOptions(Arguments query) {
+        if (query.isOn(EXCEL) || query.isOn(EXACT) || query.isOn(NO_HEADERS) || query.get(SEPARATOR) != null) {
+            throw HttpError.badRequest(
+                    "excel, exact, noheaders and separator apply only to CSV. Add the header Accept: text/csv.");
+        }
+    }
+
     private static double quality(List<MediaType> accepted, MediaType type) {
         return accepted.stream()
                 .filter(type::equalsTypeAndSubtype)
@@ -70,7 +83,7 @@ final class CsvReply implements ResultSink {
                 .orElse(0);
     }
 
-    static void send(QueryString query, HttpServletResponse response, Replies.Work work) throws IOException {
+    static void send(Arguments query, HttpServletResponse response, Replies.Work work) throws IOException {
         CsvReply reply = new CsvReply(query, response);
         response.setContentType("text/csv; charset=utf-8");
         try {

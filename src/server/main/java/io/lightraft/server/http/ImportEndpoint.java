@@ -1,5 +1,7 @@
 package io.lightraft.server.http;
 
+import static io.lightraft.server.http.CommonParameters.TIMEOUT;
+
 import io.lightraft.load.Loads;
 import io.lightraft.load.Loads.ReceivedDatabase;
 import io.lightraft.load.imports.ImportOptions;
@@ -7,7 +9,10 @@ import io.lightraft.load.imports.ImportResult;
 import io.lightraft.load.imports.Importer;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.server.ClientWatch;
-import io.lightraft.sql.api.ReadLevel;
+import io.lightraft.server.parameter.Arguments;
+import io.lightraft.server.parameter.InvalidParameterException;
+import io.lightraft.server.parameter.Parameter;
+import io.lightraft.server.parameter.Parameters;
 import io.lightraft.sql.api.ReadOptions;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -22,6 +27,41 @@ import tools.jackson.databind.json.JsonMapper;
  * of JSON, the last of which is the result or the error.
  */
 final class ImportEndpoint implements ApiHandler.Endpoint {
+
+    private static final Parameter<Boolean> PROGRESS = Parameter.flag("progress");
+
+    /** The name alone means true, as {@code --header} does. */
+    private static final Parameter<String> HEADER = Parameter.choice("header", "true", "false", "match", "");
+
+    private static final Parameter<Boolean> NO_HEADER = Parameter.flag("no-header");
+
+    /** {@link ImportOptions} gives most of them their meaning. */
+    static final Parameters PARAMETERS = Parameters.of(
+                    Parameter.text("table"),
+                    Parameter.text("name"),
+                    Parameter.choice("format", "csv", "tsv", "json", "ndjson", "sqlite"),
+                    Parameter.text("encoding"),
+                    Parameter.text("delimiter"),
+                    Parameter.text("quote"),
+                    Parameter.count("skip"),
+                    Parameter.count("skip-last"),
+                    HEADER,
+                    NO_HEADER,
+                    Parameter.flag("ragged"),
+                    Parameter.flag("exact"),
+                    Parameter.flag("dry-run"),
+                    Parameter.choice("decimal", "point", "comma", ".", ","),
+                    Parameter.text("null"),
+                    Parameter.text("text"),
+                    Parameter.text("key"),
+                    Parameter.flag("ignore-unknown"),
+                    PROGRESS,
+                    TIMEOUT)
+            .and(ImportOptions.SESSION_SETTINGS.stream()
+                    .map(setting -> Parameter.flag(setting.pragma()))
+                    .toList());
+
+    private static final String JSON = "application/json; charset=utf-8";
 
     private record Progress(String progress) {}
 
@@ -39,8 +79,8 @@ final class ImportEndpoint implements ApiHandler.Endpoint {
     }
 
     @Override
-    public void handle(HttpServletRequest request, QueryString query, HttpServletResponse response) throws IOException {
-        response.setContentType("application/json; charset=utf-8");
+    public void handle(HttpServletRequest request, Arguments query, HttpServletResponse response) throws IOException {
+        response.setContentType(JSON);
         try {
             writeLine(response, run(request, query, response));
         } catch (ReplicaException | HttpError e) {
@@ -55,7 +95,18 @@ final class ImportEndpoint implements ApiHandler.Endpoint {
         }
     }
 
-    private ImportResult run(HttpServletRequest request, QueryString query, HttpServletResponse response)
+    @Override
+    public void refuse(HttpServletResponse response, RuntimeException failure) throws IOException {
+        if (failure instanceof InvalidParameterException) {
+            response.setStatus(HttpServletResponse.SC_BAD_REQUEST);
+            response.setContentType(JSON);
+            writeLine(response, new Failure(Replies.message(failure), Replies.code(failure)));
+        } else {
+            Replies.failure(response, failure);
+        }
+    }
+
+    private ImportResult run(HttpServletRequest request, Arguments query, HttpServletResponse response)
             throws BadRequestException {
         clients.checkCapacity();
         // The body comes first: a client that is still sending would not read an error.
@@ -74,15 +125,29 @@ final class ImportEndpoint implements ApiHandler.Endpoint {
         }
     }
 
-    private Importer importer(QueryString query, HttpServletResponse response) {
+    private Importer importer(Arguments query, HttpServletResponse response) {
         ImportOptions options = ImportOptions.of(name -> option(query, name));
-        ReadOptions reading = new ReadOptions(ReadLevel.LINEARIZABLE, null, query.timeout(), query.hasTimeout());
-        Consumer<String> progress = query.has("progress") ? message -> report(response, message) : message -> {};
+        ReadOptions reading = CommonParameters.linearizable(query);
+        Consumer<String> progress = query.isOn(PROGRESS) ? message -> report(response, message) : message -> {};
         return new Importer(loads, options, reading, progress);
     }
 
-    private @Nullable String option(QueryString query, String name) {
-        return onlyPreviews && name.equals("dry-run") ? "true" : query.get(name);
+    private @Nullable String option(Arguments query, String name) {
+        if (name.equals(HEADER.name())) {
+            return header(query);
+        }
+        return onlyPreviews && name.equals("dry-run") ? "true" : query.text(name);
+    }
+
+    private static @Nullable String header(Arguments query) {
+        String header = query.get(HEADER);
+        Boolean none = query.get(NO_HEADER);
+        if (none == null) {
+            return "".equals(header) ? "true" : header;
+        } else if (header != null) {
+            throw HttpError.badRequest("header and no-header are both given. Give one of them.");
+        }
+        return String.valueOf(!none);
     }
 
     private static void report(HttpServletResponse response, String message) {

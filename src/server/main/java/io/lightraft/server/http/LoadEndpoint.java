@@ -1,5 +1,9 @@
 package io.lightraft.server.http;
 
+import static io.lightraft.server.http.CommonParameters.FORMAT;
+import static io.lightraft.server.http.CommonParameters.REDIRECT;
+import static io.lightraft.server.http.CommonParameters.TIMEOUT;
+
 import io.lightraft.backup.dump.SqlDump;
 import io.lightraft.load.Loads;
 import io.lightraft.load.Loads.ReceivedDatabase;
@@ -7,8 +11,10 @@ import io.lightraft.node.api.ReplicaException;
 import io.lightraft.server.ClientWatch;
 import io.lightraft.server.access.User;
 import io.lightraft.server.http.result.ResultWriter;
+import io.lightraft.server.parameter.Arguments;
+import io.lightraft.server.parameter.Parameter;
+import io.lightraft.server.parameter.Parameters;
 import io.lightraft.sql.Session;
-import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.api.ResultSink;
 import io.lightraft.sql.api.SqlFailure;
@@ -38,6 +44,10 @@ final class LoadEndpoint implements ApiHandler.Endpoint {
      */
     static final String NOTES = "Lightraft-Notes";
 
+    private static final Parameter<Boolean> REPLACE = Parameter.flag("replace");
+    static final Parameters PARAMETERS =
+            Parameters.of(REPLACE, TIMEOUT, REDIRECT).and(FORMAT);
+
     private static final int MAX_HEADER_CHARS = 4_000;
     private static final ObjectWriter JSON = JsonMapper.shared().writer().with(JsonWriteFeature.ESCAPE_NON_ASCII);
 
@@ -50,10 +60,10 @@ final class LoadEndpoint implements ApiHandler.Endpoint {
     }
 
     @Override
-    public void handle(HttpServletRequest request, QueryString query, HttpServletResponse response) throws IOException {
-        ReadOptions options = new ReadOptions(ReadLevel.LINEARIZABLE, null, query.timeout(), query.hasTimeout());
-        Replies.Work answer = load(request, query.has("replace"), options, response);
-        Replies.results(response, query.format(), ResultWriter.Kind.READ, answer);
+    public void handle(HttpServletRequest request, Arguments query, HttpServletResponse response) throws IOException {
+        ReadOptions options = CommonParameters.linearizable(query);
+        Replies.Work answer = load(request, query.isOn(REPLACE), options, response);
+        Replies.results(response, CommonParameters.format(query), ResultWriter.Kind.READ, answer);
     }
 
     /**

@@ -1,9 +1,15 @@
 package io.lightraft.server.http;
 
+import static io.lightraft.server.http.CommonParameters.PRETTY;
+import static io.lightraft.server.http.CommonParameters.TIMEOUT;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.api.ReplicaStatus.MemberStatus;
 import io.lightraft.server.access.User;
+import io.lightraft.server.parameter.Arguments;
+import io.lightraft.server.parameter.Parameter;
+import io.lightraft.server.parameter.Parameters;
 import io.lightraft.sql.SqlEngine;
 import io.lightraft.sql.SqlSession;
 import io.lightraft.sql.api.ReadLevel;
@@ -30,6 +36,18 @@ import tools.jackson.databind.json.JsonMapper;
  * people and monitoring there is {@code /actuator}.
  */
 record NodeEndpoints(Supplier<ReplicaStatus> status, SqlEngine engine) {
+
+    private static final Parameter<String> KEY = Parameter.text("key");
+    private static final Parameter<Boolean> NON_VOTERS = Parameter.flag("nonvoters");
+    private static final Parameter<String> VERSION = Parameter.choice("ver", "1", "2");
+
+    /** rqlite-js sends the options of its own call as {@code q[useLeader]=true}. */
+    static final Parameters STATUS = Parameters.of(KEY, PRETTY, Parameter.texts("q", Parameter.Type.OBJECT));
+
+    /** Nothing is asked of other nodes, so any timeout is met. */
+    static final Parameters NODES = Parameters.of(NON_VOTERS, VERSION, PRETTY, TIMEOUT);
+
+    static final Parameters LEADER = Parameters.of(PRETTY, TIMEOUT);
 
     // The components have rqlite's field names.
 
@@ -80,9 +98,9 @@ record NodeEndpoints(Supplier<ReplicaStatus> status, SqlEngine engine) {
      * {@code GET /status}. With {@code key=store.leader} it answers only that part, or an empty object if there is
      * none.
      */
-    void status(HttpServletRequest request, QueryString query, HttpServletResponse response) throws IOException {
+    void status(HttpServletRequest request, Arguments query, HttpServletResponse response) throws IOException {
         JsonNode part = JsonMapper.shared().valueToTree(describe(status.get(), User.of(request) != null));
-        String key = query.get("key");
+        String key = query.get(KEY);
         for (String name : key == null ? new String[0] : key.split("\\.")) {
             part = part.has(name) ? part.get(name) : JsonMapper.shared().createObjectNode();
         }
@@ -90,15 +108,15 @@ record NodeEndpoints(Supplier<ReplicaStatus> status, SqlEngine engine) {
     }
 
     /** {@code GET /nodes}: the voters by id. {@code nonvoters} adds the other members; {@code ver=2} gives a list. */
-    void nodes(HttpServletRequest request, QueryString query, HttpServletResponse response) throws IOException {
+    void nodes(HttpServletRequest request, Arguments query, HttpServletResponse response) throws IOException {
         Map<String, NodeInfo> nodes = new TreeMap<>();
         members()
-                .filter(member -> member.voter() || query.has("nonvoters"))
+                .filter(member -> member.voter() || query.isOn(NON_VOTERS))
                 .forEach(member -> nodes.put(id(member), describe(member, request.getScheme())));
-        answer(query, response, "2".equals(query.get("ver")) ? new NodeList(nodes.values()) : nodes);
+        answer(query, response, "2".equals(query.get(VERSION)) ? new NodeList(nodes.values()) : nodes);
     }
 
-    void leader(HttpServletRequest request, QueryString query, HttpServletResponse response) throws IOException {
+    void leader(HttpServletRequest request, Arguments query, HttpServletResponse response) throws IOException {
         MemberStatus leader = members()
                 .filter(MemberStatus::leader)
                 .findFirst()
@@ -110,8 +128,8 @@ record NodeEndpoints(Supplier<ReplicaStatus> status, SqlEngine engine) {
         return status.get().members().stream();
     }
 
-    private static void answer(QueryString query, HttpServletResponse response, Object value) throws IOException {
-        ObjectWriter writer = query.has("pretty")
+    private static void answer(Arguments query, HttpServletResponse response, Object value) throws IOException {
+        ObjectWriter writer = query.isOn(PRETTY)
                 ? JsonMapper.shared().writerWithDefaultPrettyPrinter()
                 : JsonMapper.shared().writer();
         response.setContentType("application/json; charset=utf-8");

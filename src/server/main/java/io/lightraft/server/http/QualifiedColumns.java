@@ -1,6 +1,7 @@
 package io.lightraft.server.http;
 
 import io.lightraft.node.api.ReplicaException;
+import io.lightraft.server.parameter.Parameter;
 import io.lightraft.sql.Session;
 import io.lightraft.sql.SqlEngine;
 import io.lightraft.sql.api.ForwardingSink;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class QualifiedColumns extends ForwardingSink {
 
-    static final String KEY = "qualify_columns";
+    static final Parameter<Boolean> PARAMETER = Parameter.flag("qualify_columns");
 
     private final ResultSink sink;
 

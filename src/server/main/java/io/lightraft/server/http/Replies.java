@@ -4,6 +4,7 @@ import io.lightraft.node.api.ReplicaException;
 import io.lightraft.server.BodyReader;
 import io.lightraft.server.http.result.ReplyFormat;
 import io.lightraft.server.http.result.ResultWriter;
+import io.lightraft.server.parameter.InvalidParameterException;
 import io.lightraft.sql.api.ResultSink;
 import io.lightraft.sql.command.ErrorCode;
 import io.lightraft.sql.command.SqlErrors;
@@ -109,7 +110,7 @@ final class Replies {
             return error.status();
         } else if (failure instanceof BodyReader.BodyTooLongException) {
             return HttpServletResponse.SC_REQUEST_ENTITY_TOO_LARGE;
-        } else if (failure instanceof ReplicaException.Rejected) {
+        } else if (failure instanceof ReplicaException.Rejected || failure instanceof InvalidParameterException) {
             return HttpServletResponse.SC_BAD_REQUEST;
         } else if (failure instanceof ReplicaException) {
             // Not done, or only a read: trying again does no harm.

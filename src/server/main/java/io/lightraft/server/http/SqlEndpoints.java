@@ -1,10 +1,20 @@
 package io.lightraft.server.http;
 
+import static io.lightraft.server.http.CommonParameters.DB_TIMEOUT;
+import static io.lightraft.server.http.CommonParameters.FORMAT;
+import static io.lightraft.server.http.CommonParameters.REDIRECT;
+import static io.lightraft.server.http.CommonParameters.TIMEOUT;
+import static io.lightraft.server.http.CommonParameters.hasTimeout;
+import static io.lightraft.server.http.CommonParameters.timeout;
+
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.server.ClientWatch;
 import io.lightraft.server.RequestMemory;
 import io.lightraft.server.access.User;
 import io.lightraft.server.http.result.ResultWriter;
+import io.lightraft.server.parameter.Arguments;
+import io.lightraft.server.parameter.Parameter;
+import io.lightraft.server.parameter.Parameters;
 import io.lightraft.sql.Session;
 import io.lightraft.sql.SqlEngine;
 import io.lightraft.sql.api.KeyReusedException;
@@ -21,7 +31,6 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -52,6 +61,44 @@ final class SqlEndpoints {
     private static final String KEY_HEADER = "Idempotency-Key";
     private static final int UNPROCESSABLE = 422;
 
+    private static final Parameter<String> SQL = Parameter.text("q");
+    private static final Parameter<Boolean> TRANSACTION = Parameter.flag("transaction");
+
+    /** The other name that rqlite-js has for a transaction. */
+    private static final Parameter<Boolean> ATOMIC = Parameter.flag("atomic");
+
+    private static final Parameter<Boolean> QUEUE = Parameter.flag("queue");
+    private static final Parameter<Boolean> WAIT = Parameter.flag("wait");
+    private static final Parameter<Duration> FRESHNESS = Parameter.rqliteDuration("freshness");
+    private static final Parameter<Boolean> FRESHNESS_STRICT = Parameter.flag("freshness_strict");
+    private static final List<Parameter<?>> READING = List.of(Parameter.LEVEL, FRESHNESS, FRESHNESS_STRICT);
+
+    /** What rqlite's clients send with any statement, whether or not it means something there. */
+    private static final List<Parameter<?>> OF_RQLITE = List.of(
+            QUEUE,
+            WAIT,
+            Parameter.LEVEL,
+            FRESHNESS,
+            FRESHNESS_STRICT,
+            REDIRECT,
+            Parameter.rqliteDuration("linearizable_timeout"),
+            Parameter.count("retries"),
+            Parameter.flag("raft_index"),
+            Parameter.flag("noleader"),
+            Parameter.flag("noparse"),
+            Parameter.flag("norwrandom"),
+            Parameter.flag("norwtime"));
+
+    private static final Parameters OF_STATEMENTS = Parameters.of(
+                    TRANSACTION, ATOMIC, TIMEOUT, DB_TIMEOUT, QualifiedColumns.PARAMETER)
+            .and(FORMAT)
+            .ignoring(OF_RQLITE);
+
+    static final Parameters EXECUTE = OF_STATEMENTS.and(List.of(QUEUE, WAIT));
+    static final Parameters REQUEST = OF_STATEMENTS.and(READING);
+    static final Parameters QUERY = REQUEST.and(CsvReply.PARAMETERS);
+    static final Parameters QUERY_IN_URL = QUERY.and(List.of(SQL));
+
     private interface Work {
         void callEngine(Session session, ResultSink sink) throws IOException;
     }
@@ -70,19 +117,22 @@ final class SqlEndpoints {
     }
 
     /** {@code POST /db/execute}: statements that write, as one entry of the log. */
-    void execute(HttpServletRequest request, QueryString query, HttpServletResponse response) throws IOException {
-        try (RequestMemory.Share memory = body.share(query.timeout())) {
+    void execute(HttpServletRequest request, Arguments query, HttpServletResponse response) throws IOException {
+        try (RequestMemory.Share memory = body.share(timeout(query))) {
             // Clients of rqlite's queue send an empty list to wait until all earlier writes are done.
-            boolean mayBeEmpty = query.has("queue") && query.has("wait");
+            boolean mayBeEmpty = query.isOn(QUEUE) && query.isOn(WAIT);
             write(new ParsedRequest(body.statements(request, memory, mayBeEmpty)), request, query, response);
         }
     }
 
     /** {@code GET /db/query?q=SQL} and {@code POST /db/query}: statements that read, all in one snapshot. */
-    void query(HttpServletRequest request, QueryString query, HttpServletResponse response) throws IOException {
-        try (RequestMemory.Share memory = body.share(query.timeout())) {
-            String sql = query.get("q");
-            memory.heap().add(sql == null ? 0 : HeapCost.ofSql(sql), query.timeout());
+    void query(HttpServletRequest request, Arguments query, HttpServletResponse response) throws IOException {
+        try (RequestMemory.Share memory = body.share(timeout(query))) {
+            String sql = query.get(SQL);
+            if (sql != null && sql.isEmpty()) {
+                throw HttpError.badRequest("query parameter not set");
+            }
+            memory.heap().add(sql == null ? 0 : HeapCost.ofSql(sql), timeout(query));
             List<Statement> statements = request.getMethod().equals("POST")
                     ? body.statements(request, memory, false)
                     : Stream.ofNullable(sql).map(Statement::of).toList();
@@ -91,6 +141,7 @@ final class SqlEndpoints {
             if (CsvReply.isWanted(request)) {
                 CsvReply.send(query, response, reading(parsed, request, query));
             } else {
+                CsvReply.refuseOptions(query);
                 read(parsed, request, query, response);
             }
         }
@@ -100,8 +151,8 @@ final class SqlEndpoints {
      * {@code POST /db/request}: statements of any kind. If all of them only read, they run as a query; otherwise as a
      * write that includes the reads.
      */
-    void request(HttpServletRequest request, QueryString query, HttpServletResponse response) throws IOException {
-        try (RequestMemory.Share memory = body.share(query.timeout())) {
+    void request(HttpServletRequest request, Arguments query, HttpServletResponse response) throws IOException {
+        try (RequestMemory.Share memory = body.share(timeout(query))) {
             ParsedRequest statements = new ParsedRequest(body.statements(request, memory, false));
             if (statements.isQuery()) {
                 read(statements, request, query, response);
@@ -112,29 +163,29 @@ final class SqlEndpoints {
     }
 
     private void read(
-            ParsedRequest statements, HttpServletRequest request, QueryString query, HttpServletResponse response)
+            ParsedRequest statements, HttpServletRequest request, Arguments query, HttpServletResponse response)
             throws IOException {
-        ResultWriter.Kind kind = query.has("transaction") ? ResultWriter.Kind.ATOMIC_READ : ResultWriter.Kind.READ;
-        Replies.results(response, query.format(), kind, reading(statements, request, query));
+        ResultWriter.Kind kind = isAtomic(query) ? ResultWriter.Kind.ATOMIC_READ : ResultWriter.Kind.READ;
+        Replies.results(response, CommonParameters.format(query), kind, reading(statements, request, query));
     }
 
-    private Replies.Work reading(ParsedRequest statements, HttpServletRequest request, QueryString query) {
-        ReadOptions options = new ReadOptions(level(query), freshness(query), query.timeout(), query.hasTimeout());
+    private Replies.Work reading(ParsedRequest statements, HttpServletRequest request, Arguments query) {
+        ReadOptions options = new ReadOptions(level(query), freshness(query), timeout(query), hasTimeout(query));
         return results -> inNewSession(statements, request, query, options, results, (session, sink) -> {
             engine.query(session, statements, options, sink);
         });
     }
 
     private void write(
-            ParsedRequest statements, HttpServletRequest request, QueryString query, HttpServletResponse response)
+            ParsedRequest statements, HttpServletRequest request, Arguments query, HttpServletResponse response)
             throws IOException {
-        boolean atomic = query.has("transaction");
+        boolean atomic = isAtomic(query);
         String key = key(request);
-        ResultWriter results = Replies.writer(response, query.format(), ResultWriter.Kind.WRITE);
-        WriteOptions options = new WriteOptions(atomic, query.timeout(), query.hasTimeout(), key);
+        ResultWriter results = Replies.writer(response, CommonParameters.format(query), ResultWriter.Kind.WRITE);
+        WriteOptions options = new WriteOptions(atomic, timeout(query), hasTimeout(query), key);
         Failed error = null;
         try {
-            ReadOptions reads = new ReadOptions(ReadLevel.LINEARIZABLE, null, query.timeout());
+            ReadOptions reads = new ReadOptions(ReadLevel.LINEARIZABLE, null, timeout(query));
             inNewSession(statements, request, query, reads, results, (session, sink) -> {
                 engine.execute(session, statements, options, sink);
             });
@@ -153,14 +204,14 @@ final class SqlEndpoints {
         if (error != null) {
             results.failRest(atomic ? 1 : statements.given().size(), error.code(), error.message());
         }
-        results.finish(error, query.has("queue") ? lastSequenceNumber.incrementAndGet() : null);
+        results.finish(error, query.isOn(QUEUE) ? lastSequenceNumber.incrementAndGet() : null);
     }
 
     /** Runs the statements of a request, if it has any. Cancels them if the client disconnects. */
     private void inNewSession(
             ParsedRequest statements,
             HttpServletRequest request,
-            QueryString query,
+            Arguments query,
             ReadOptions options,
             ResultSink results,
             Work work)
@@ -173,7 +224,7 @@ final class SqlEndpoints {
         User.applyTo(session, request);
         Runnable stopWatching = clients.watch(request, session::cancel);
         try {
-            ResultSink sink = query.has(QualifiedColumns.KEY)
+            ResultSink sink = query.isOn(QualifiedColumns.PARAMETER)
                     ? QualifiedColumns.wrap(results, engine, session, statements, options)
                     : results;
             work.callEngine(session, sink);
@@ -194,26 +245,26 @@ final class SqlEndpoints {
         return keys.isEmpty() ? null : Utf8.decode(keys.get(0), "the " + KEY_HEADER);
     }
 
+    private static boolean isAtomic(Arguments query) {
+        return query.isOn(TRANSACTION) || query.isOn(ATOMIC);
+    }
+
     /** Returns the freshness that the client asks for, or null for none. Zero means none, as in rqlite. */
-    private static @Nullable Duration freshness(QueryString query) {
-        Duration asked = query.duration("freshness");
+    private static @Nullable Duration freshness(Arguments query) {
+        Duration asked = query.get(FRESHNESS);
         return asked == null || asked.isZero() ? null : asked;
     }
 
     /**
-     * Returns the read level. It is linearizable by default and for an unknown level, unlike in rqlite.
+     * Returns the read level. It is linearizable by default, unlike in rqlite.
      * {@code freshness_strict} promises that a local read is not behind the commits, so it makes the read linearizable.
      */
-    private static ReadLevel level(QueryString query) {
-        String asked = query.get("level");
-        if (asked == null) {
-            return ReadLevel.LINEARIZABLE;
+    private static ReadLevel level(Arguments query) {
+        if (query.isOn(FRESHNESS_STRICT) && query.get(FRESHNESS) == null) {
+            throw HttpError.badRequest("freshness_strict requires freshness");
         }
-        ReadLevel level = Arrays.stream(ReadLevel.values())
-                .filter(known -> known.name().equalsIgnoreCase(asked))
-                .findFirst()
-                .orElse(ReadLevel.LINEARIZABLE);
+        ReadLevel level = query.getOr(Parameter.LEVEL, ReadLevel.LINEARIZABLE);
         boolean local = level == ReadLevel.NONE || level == ReadLevel.AUTO;
-        return local && query.has("freshness_strict") ? ReadLevel.LINEARIZABLE : level;
+        return local && query.isOn(FRESHNESS_STRICT) ? ReadLevel.LINEARIZABLE : level;
     }
 }

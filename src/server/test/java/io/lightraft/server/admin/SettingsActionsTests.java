@@ -19,7 +19,7 @@ class SettingsActionsTests {
 
     @Test
     void refusesWhatIsNoNumberByItsName() {
-        for (String wrong : List.of("\"10\"", "1.5", "null", "{}", "99999999999999999999")) {
+        for (String wrong : List.of("\"10\"", "1.5", "true", "null", "{}", "99999999999999999999")) {
             assertThat(refused("{\"steps\":" + wrong + "}"))
                     .isEqualTo("steps must be a whole number, but is " + wrong + ".");
         }

@@ -17,8 +17,6 @@ class RequestOptionsTests {
     private static RequestOptions of(String timeout, String level) {
         MockHttpServletRequest request = new MockHttpServletRequest("POST", "/v3/pipeline");
         request.setQueryString("timeout=" + timeout + "&level=" + level);
-        request.setParameter("timeout", timeout);
-        request.setParameter("level", level);
         return RequestOptions.of(request);
     }
 
@@ -35,22 +33,19 @@ class RequestOptionsTests {
     }
 
     @ParameterizedTest
-    @CsvSource({"soon,none", "2s,fresh"})
-    void whatIsNoneIsNamed(String timeout, String level) {
-        assertThatThrownBy(() -> of(timeout, level))
-                .isInstanceOf(HranaException.class)
-                .hasMessageContaining("?timeout=" + timeout + "&level=" + level);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"timeout,soon", "level,fresh"})
-    void anErrorQuotesOnlyTheParametersThatWereSent(String name, String value) {
+    @CsvSource({
+        "timeout=soon, timeout must be",
+        "level=fresh, level must be",
+        "levle=none, unknown parameter",
+        "level=none&level=strong, level is given twice"
+    })
+    void whatIsWrongIsNamed(String query, String message) {
         MockHttpServletRequest request = new MockHttpServletRequest();
-        request.setQueryString(name + "=" + value);
-        request.setParameter(name, value);
+        request.setQueryString(query);
 
         assertThatThrownBy(() -> RequestOptions.of(request))
-                .hasMessageStartingWith("invalid ?" + name + "=" + value + ". ");
+                .isInstanceOf(HranaException.class)
+                .hasMessageStartingWith(message);
     }
 
     /** Other clients get SQLITE_BUSY, which they rightly take to mean that nothing was done. */

@@ -9,6 +9,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.util.List;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +28,9 @@ class BackupEndpointTests extends HttpApiTestBase {
         HttpResponse<byte[]> text = backup("?fmt=sql");
         assertThat(new String(text.body(), UTF_8)).startsWith("PRAGMA foreign_keys=OFF;\nBEGIN TRANSACTION;\n");
         assertThat(text.headers().firstValue("Content-Type")).hasValue("application/sql");
-        assertThat(http.get("/db/backup?fmt=xml").status()).isEqualTo(400);
+        for (String wrong : List.of("fmt=xml", "tables=t", "fmt=sql&tables=", "format=sql")) {
+            assertThat(http.get("/db/backup?" + wrong).status()).as(wrong).isEqualTo(400);
+        }
     }
 
     @Test

@@ -327,4 +327,14 @@ class ExecuteEndpointTests extends HttpApiTestBase {
         assertThat(numbers[0]).isLessThan(numbers[1]);
         assertThat(query("[\"SELECT * FROM q1\"]")).doesNotContain("error");
     }
+
+    @ParameterizedTest
+    @CsvSource({"transaction, 0", "transaction=True, 0", "atomic=true, 0", "transaction=false, 1", "transaction=0, 1"})
+    void isATransactionOnlyIfTheFlagIsTrue(String flag, int rows) throws IOException {
+        execute("[\"CREATE TABLE t(a)\"]");
+
+        http.post("/db/execute?" + flag, "[\"INSERT INTO t VALUES(1)\", \"INSERT INTO nowhere VALUES(1)\"]");
+
+        assertThat(query("[\"SELECT count(*) FROM t\"]")).contains("[[" + rows + "]]");
+    }
 }

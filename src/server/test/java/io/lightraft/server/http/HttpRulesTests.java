@@ -89,30 +89,36 @@ class HttpRulesTests extends HttpApiTestBase {
     @CsvSource(
             delimiter = '|',
             value = {
-                "timeout=5|timeout is not a valid duration",
-                "timeout|timeout is not a valid duration",
-                "freshness=1x|freshness is not a valid duration",
-                "db_timeout=a|db_timeout is not a valid duration",
-                "linearizable_timeout=1|linearizable_timeout is not a valid duration",
-                "retries=x|retries is not a valid integer",
-                "trailing_logs=1.5|trailing_logs is not a valid integer",
+                "timeout=5|timeout must be a duration with a unit",
+                "timeout|timeout must be a duration with a unit",
+                "freshness=1x|freshness must be a duration with a unit",
+                "db_timeout=a|db_timeout must be a duration with a unit",
+                "linearizable_timeout=1|linearizable_timeout must be a duration with a unit",
+                "retries=x|retries must be a whole number",
+                "level=linearisable|level must be one of",
+                "transaction=maybe|transaction must be true or false",
+                "level=strong&level=none|level is given twice",
+                "LEVEL=none|unknown parameter",
+                "transacton|unknown parameter",
+                "pretty[a]|unknown parameter",
+                "excel|excel, exact, noheaders and separator apply only to CSV",
+                "q=%FF|the query string is not UTF-8",
                 "freshness_strict|freshness_strict requires freshness",
                 "q|query parameter not set",
                 "q=%2|invalid URL escape: write % itself as %25",
                 "q=%zz1|invalid URL escape: write % itself as %25",
                 "q=SELECT+5+%+2|invalid URL escape: write % itself as %25",
             })
-    void saysWhatIsWrongWithAQueryStringBeforeAnythingElse(String query, String message) throws IOException {
-        // The method and the body are wrong too.
-        RawHttp.Reply reply = http.get("/db/execute?" + query);
+    void saysWhatIsWrongWithAQueryString(String query, String message) throws IOException {
+        RawHttp.Reply reply = http.get("/db/query?" + query);
         assertThat(reply.status()).isEqualTo(400);
-        assertThat(reply.body()).isEqualTo(message + "\n");
+        assertThat(reply.body()).startsWith(message);
         assertThat(reply.header("Content-Type")).isEqualTo("text/plain;charset=utf-8");
     }
 
     @Test
-    void ignoresUnknownKeys() throws IOException {
-        assertThat(http.get("/db/query?q=SELECT%201%20AS%20a&q%5BuseLeader%5D=true&atomic&&=&wait=x")
+    void ignoresWhatTheClientsOfRqliteSend() throws IOException {
+        assertThat(http.get("/db/query?q=SELECT%201%20AS%20a&redirect&&wait=false&retries=3&raft_index")
                         .body())
                 .isEqualTo("{\"results\":[{\"columns\":[\"a\"],\"types\":[\"integer\"],\"values\":[[1]]}]}");
     }

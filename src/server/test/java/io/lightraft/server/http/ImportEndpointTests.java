@@ -6,6 +6,9 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ImportEndpointTests extends HttpApiTestBase {
 
@@ -64,5 +67,23 @@ class ImportEndpointTests extends HttpApiTestBase {
         assertThat(http.post("/db/load", "-- MySQL dump, converted\nCREATE TABLE a(x);")
                         .body())
                 .doesNotContain("error");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"no-header, 2", "header=false, 2", "header, 1", "no-header=false, 1"})
+    void takesTheOptionsOfTheCommandForTheHeader(String option, int rows) throws IOException {
+        http.post("/db/import?table=city&" + option, "Rome,Italy\nOslo,Norway\n");
+
+        assertThat(query("[\"SELECT count(*) FROM city\"]")).contains("[[" + rows + "]]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"dryrun", "dry-run=please", "header&no-header", "skip=-1"})
+    void importsNothingIfAnOptionIsNotUnderstood(String option) throws IOException {
+        RawHttp.Reply reply = http.post("/db/import?table=city&" + option, "name\nRome\n");
+
+        assertThat(reply.status()).isEqualTo(400);
+        assertThat(reply.body()).startsWith("{\"error\":");
+        assertThat(query("[\"SELECT * FROM city\"]")).contains("no such table");
     }
 }

@@ -2,7 +2,10 @@ package io.lightraft.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LoadEndpointTests extends HttpApiTestBase {
 
@@ -88,5 +91,16 @@ class LoadEndpointTests extends HttpApiTestBase {
         assertThat(refused.body())
                 .startsWith("the SQLite file can't be loaded: ")
                 .endsWith("Nothing was changed.\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"replace=false, 200", "replace=no, 400", "replace&dry-run, 400", "replace=false&replace, 400"})
+    void keepsTheTablesUnlessTheRequestPlainlyAsksToReplaceThem(String parameters, int status) throws IOException {
+        execute("[\"CREATE TABLE kept(a)\"]");
+
+        assertThat(http.post("/db/load?" + parameters, "CREATE TABLE added(a);").status())
+                .isEqualTo(status);
+
+        assertThat(query("[\"SELECT * FROM kept\"]")).contains("columns");
     }
 }

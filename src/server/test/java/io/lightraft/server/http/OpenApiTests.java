@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lightraft.server.OpenApiDocument;
 import io.lightraft.server.OpenApiDocument.Operation;
 import io.lightraft.server.access.Route;
+import io.lightraft.server.changes.ChangesApi;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +44,20 @@ class OpenApiTests extends HttpApiTestBase {
                         http.send(operation.method + " " + operation.target() + " HTTP/1.1", type, operation.body());
                 assertThat(reply.status()).as("%s: %s", operation, reply.body()).isEqualTo(200);
                 operation.assertTells(200, reply.header("Content-Type"), reply.body());
+            }
+        }
+    }
+
+    @Test
+    void listsTheParametersThatEachEndpointDeclares() throws IOException {
+        for (Route route : routes) {
+            for (Operation operation : document().operations("/")) {
+                if (operation.path.equals(route.path().replace("*", ""))) {
+                    operation.assertTakes(
+                            route.handler() instanceof ApiHandler api
+                                    ? api.methods().get(operation.method)
+                                    : ChangesApi.PARAMETERS);
+                }
             }
         }
     }

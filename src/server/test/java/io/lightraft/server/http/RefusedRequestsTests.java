@@ -10,6 +10,7 @@ import io.lightraft.server.access.Login;
 import io.lightraft.server.access.Route;
 import io.lightraft.server.access.TestUsers;
 import io.lightraft.server.access.UserRole;
+import io.lightraft.server.parameter.Parameters;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -22,7 +23,6 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -145,7 +145,7 @@ class RefusedRequestsTests {
     private static HttpListener listener(ClientWatch clients, @Nullable Tls tls) throws IOException {
         BrowserGuard guard = new BrowserGuard(List.of(), List.of("n"), new TestStatus());
         Login login = new Login(TestUsers.of("secret-of-admin"));
-        ApiHandler write = new ApiHandler(Set.of("POST"), (request, query, response) -> {});
+        ApiHandler write = new ApiHandler(Map.of("POST", Parameters.NONE), (request, query, response) -> {});
         HttpListener listener = new HttpListener(
                 new HttpListener.Binding("127.0.0.1", 0, tls),
                 NodeId.of(0),

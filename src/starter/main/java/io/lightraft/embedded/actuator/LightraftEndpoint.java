@@ -40,6 +40,8 @@ public final class LightraftEndpoint {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration MAX_TIMEOUT = Duration.ofDays(1);
 
+    private static final Pattern NODE_IDS = Pattern.compile(" *(\\d{1,9}( *, *\\d{1,9}){0,999} *)?");
+
     /** The arguments that the answer to a POST repeats. */
     private static final List<Argument> REPEATED = List.of(Argument.NODE_ID, Argument.INDEX);
 
@@ -103,6 +105,9 @@ public final class LightraftEndpoint {
                     404,
                     "unknown operation. Use one of: "
                             + String.join(", ", ActuatorOperation.changes().keySet()) + ".");
+        }
+        if (missing != null && !NODE_IDS.matcher(missing).matches()) {
+            return refusal(400, "missing must be a list of node ids. Send {\"missing\": \"1,2\"}");
         }
         Map<Argument, @Nullable Object> arguments = new EnumMap<>(Argument.class);
         arguments.put(Argument.NODE_ID, nodeId);
