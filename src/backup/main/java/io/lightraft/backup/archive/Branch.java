@@ -191,7 +191,7 @@ public record Branch(
         return Math.max(lastIndex(), Math.max(proven, folder.parentIndex()));
     }
 
-    /** Returns the last index of the newest piece in which a whole database was loaded, or 0 if there is none. */
+    /** Returns the last index of the newest piece that loads a database or raises the rules, or 0. */
     public long lastLoad() {
         return pieces.stream()
                 .filter(PieceName::loads)

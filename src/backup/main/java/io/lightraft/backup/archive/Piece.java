@@ -63,7 +63,7 @@ public record Piece(BackupOrigin origin, String before, List<Entry> entries, Map
      *
      * @param folder the folder that holds the piece
      * @param after the digest up to the last entry
-     * @param loads whether a whole database was loaded in this piece
+     * @param loads whether this piece loads a whole database or raises the rules
      */
     public PieceName name(String folder, HistoryDigest after, boolean loads) {
         LongSummaryStatistics clocks = entries.stream()

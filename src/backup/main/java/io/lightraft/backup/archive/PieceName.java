@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param earliestMillis the lowest timestamp of its entries (clocks can go back), or 0 if no entry has one
  * @param latestMillis the highest timestamp of its entries
  * @param digest the first characters of the {@link HistoryDigest} up to its last entry
- * @param loads whether a whole database was loaded in it; a restore had better start after the load
+ * @param loads whether it loads a whole database or raises the rules; a restore had better start after that
  */
 public record PieceName(
         String folder, long first, long last, long earliestMillis, long latestMillis, String digest, boolean loads)

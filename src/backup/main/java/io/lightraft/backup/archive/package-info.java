@@ -4,7 +4,7 @@
  * <pre>
  *   20261222T182900Z-5f0c9a1e/                     a history of a cluster
  *     log/FIRST-LAST-CLOCKS-DIGEST                 a piece of the log, with its entries unchanged; the name ends in
- *                                                  -load if a whole database was loaded in it
+ *                                                  -load if it loads a database or raises the rules
  *     copies/INDEX-CLOCK-HASH                      the database as of an entry, with Lightraft's own tables; the name
  *                                                  ends in -link if it refers to the history that was restored
  *     cluster/HASH                                 an empty file, named after the cluster

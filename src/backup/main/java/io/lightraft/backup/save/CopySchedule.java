@@ -99,7 +99,7 @@ final class CopySchedule {
      * Returns why a copy is due, as text for the log, or null if none is due.
      *
      * @param savedIndex the index up to which the log is saved
-     * @param loadIndex an index at or soon after the last load of a whole database; 0 if there was none
+     * @param loadIndex an index at or soon after the last load of a database or rise of the rules; 0 if there was none
      * @param perEntry the average time to apply one entry
      */
     @Nullable
@@ -115,7 +115,7 @@ final class CopySchedule {
             return "an operator requested it";
         }
         if (loadIndex > last.index()) {
-            return "a database was loaded";
+            return "a database was loaded, or the rules have risen";
         }
         if (!last.origin().release().equals(here.release())
                 || !last.origin().sqlite().equals(here.sqlite())) {

@@ -12,8 +12,9 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * Detects loads of whole databases in the log. A large load comes in parts, and counts at the entry that completes
- * them. If this node never saw the first part (another leader may have saved it), it assumes a load.
+ * Detects the entries after which the backup needs a new copy: loads of whole databases, and new rules. A large load
+ * comes in parts, and counts at the entry that completes them. If this node never saw the first part (another leader
+ * may have saved it), it assumes a load.
  */
 final class LoadWatch {
 
@@ -27,7 +28,7 @@ final class LoadWatch {
         }
     };
 
-    /** Whether one of these entries completes a load. May be called again with the same entries. */
+    /** Whether one of these entries completes a load or raises the rules. May be called again with the same entries. */
     boolean isIn(List<Entry> entries) {
         boolean found = false;
         for (Entry entry : entries) {
@@ -37,8 +38,12 @@ final class LoadWatch {
     }
 
     private boolean ends(Entry entry) {
-        if (entry.type() != EntryType.NORMAL || !CommandCodec.isOfParts(entry.data(), EntryHeader.BYTES)) {
-            return entry.type() == EntryType.NORMAL && CommandCodec.isLoad(entry.data(), EntryHeader.BYTES);
+        if (entry.type() != EntryType.NORMAL) {
+            return false;
+        }
+        if (!CommandCodec.isOfParts(entry.data(), EntryHeader.BYTES)) {
+            return CommandCodec.isLoad(entry.data(), EntryHeader.BYTES)
+                    || CommandCodec.isRaiseRules(entry.data(), EntryHeader.BYTES);
         }
         Command command = CommandCodec.decode(CommittedEntry.of(entry, false).command());
         if (command instanceof Command.Part part && part.number() == 0) {

@@ -53,7 +53,7 @@ final class LogSaver {
      * @param savedIndex the index up to which the log is saved
      * @param matchIndex the log must be kept from this index on, so that the next leader can verify that its log
      *     continues the branch
-     * @param loadIndex an index at or soon after the last load of a whole database; 0 if there was none
+     * @param loadIndex an index at or soon after the last load of a database or rise of the rules; 0 if there was none
      * @param warning something that an operator should look into, or null
      */
     record Progress(

@@ -17,6 +17,7 @@ import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.Command.Mode;
 import io.lightraft.sql.command.CommandCodec;
+import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.Sha256;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.connection.ClusterLimits;
@@ -158,6 +159,10 @@ public final class SavedCluster implements AutoCloseable, AppliedLog {
         halfway.run();
         append(1, new Command.Part(id, 1, Arrays.copyOfRange(load.toByteArray(), half, load.size())));
         append(1, new Command.Assembled(id, 2));
+    }
+
+    public long raiseRules() {
+        return append(1, new Command.RaiseRules(Rules.NEWEST.version()));
     }
 
     public interface IoStep {

@@ -23,6 +23,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Tests what a leader does for the backup. */
@@ -269,6 +271,23 @@ class SavingLeaderTests extends SavingLeaderTestSupport {
         cluster.saveLog();
 
         leader = leader(cluster, Duration.ofDays(30));
+        pass(INTERVAL);
+
+        assertThat(branch(saving()).newestCopy())
+                .hasValueSatisfying(copy -> assertThat(copy.index()).isEqualTo(index));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void newRulesAreFollowedByACopy(boolean leaderChanges) throws Exception {
+        pass(Duration.ZERO);
+        pass(INTERVAL);
+        long index = cluster.raiseRules();
+        if (leaderChanges) {
+            cluster.saveLog();
+            leader = leader(cluster, Duration.ofDays(30));
+        }
+
         pass(INTERVAL);
 
         assertThat(branch(saving()).newestCopy())

@@ -494,6 +494,13 @@ public final class CommandCodec {
         return bytes.length > offset + 1 && bytes[offset] == FORMAT_3 && bytes[offset + 1] == LOAD;
     }
 
+    /** Whether a {@link Command.RaiseRules} begins at the offset. */
+    public static boolean isRaiseRules(byte[] bytes, int offset) {
+        return bytes.length > offset + 1
+                && bytes[offset] >= FORMAT_2
+                && (bytes[offset + 1] == RAISE_RULES || bytes[offset + 1] == RAISE_RULES_WITH_ENGINES);
+    }
+
     /** Whether a command that begins with these bytes is decoded bit by bit: a transaction or an import. */
     public static boolean isStreamed(byte[] start) {
         return start.length > 1
