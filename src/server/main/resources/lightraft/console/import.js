@@ -13,7 +13,7 @@ const OPTIONS = {
   quote: 'one character, none or loose',
   skip: 'number of lines',
   'skip-last': 'number of lines',
-  encoding: 'such as windows-1250',
+  encoding: 'if not UTF-8, such as windows-1252',
   null: 'text that means NULL',
   text: 'columns to keep as text',
   key: 'JSON key that holds the rows'

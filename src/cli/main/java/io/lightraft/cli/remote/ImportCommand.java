@@ -59,7 +59,7 @@ public final class ImportCommand extends FileCommand {
     @Option(
             names = "--encoding",
             paramLabel = "NAME",
-            description = "The file's encoding, such as utf-8, windows-1250 or shift_jis.")
+            description = "The encoding of a file that is not UTF-8, such as windows-1252 or shift_jis.")
     void encoding(String name) {
         parameters.put("encoding", name);
     }

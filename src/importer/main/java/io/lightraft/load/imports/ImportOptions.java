@@ -5,6 +5,7 @@ import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.text.AsciiCase;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -47,8 +48,7 @@ public final class ImportOptions {
 
     final @Nullable String table;
     final @Nullable String format;
-    /** The character sets that the given name may mean, the likeliest first. Empty if none was given. */
-    final List<Charset> encodings;
+    final Charset encoding;
 
     final @Nullable Character delimiter;
     final Quoting quoting;
@@ -77,7 +77,7 @@ public final class ImportOptions {
         name = Objects.requireNonNullElse(given.apply("name"), "");
         table = table(given.apply("table"));
         format = choice(given, "format", "csv", "tsv", "json", "ndjson", "sqlite");
-        encodings = encodings(given.apply("encoding"));
+        encoding = encoding(given.apply("encoding"));
         Character named = character(given, "delimiter");
         delimiter = named == null && "tsv".equals(format) ? Character.valueOf('\t') : named;
         quoting = quoting(given);
@@ -225,15 +225,12 @@ public final class ImportOptions {
         };
     }
 
-    private static List<Charset> encodings(@Nullable String name) {
-        if (name == null) {
-            return List.of();
+    private static Charset encoding(@Nullable String name) {
+        try {
+            return name == null ? StandardCharsets.UTF_8 : Encodings.named(name);
+        } catch (IllegalArgumentException e) {
+            throw invalid("encoding", String.valueOf(name), "a name such as utf-8, windows-1252 or shift_jis");
         }
-        List<Charset> charsets = Encodings.named(name);
-        if (charsets.isEmpty()) {
-            throw invalid("encoding", name, "a name such as utf-8, windows-1252 or shift_jis");
-        }
-        return charsets;
     }
 
     private static ReplicaException invalid(String option, String value, String expected) {

@@ -16,7 +16,6 @@ import io.lightraft.sql.connection.ClusterLimits;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -138,8 +137,7 @@ public final class Importer {
             return;
         }
         checkIsText(format);
-        Charset charset = new EncodingDetector(upload, plan.notes()).detect(options.encodings);
-        TextFile text = new TextFile(upload, charset).withoutLast(options.skipLast);
+        TextFile text = TextFile.of(upload, options.encoding).withoutLast(options.skipLast);
         RowLimit limit = RowLimit.ofChars(limits.maxValueBytes());
         TargetTable existing = TargetTable.read(sql, options.tableName());
         RowSource source = isJson(text)

@@ -179,7 +179,7 @@ class AmbiguousFilesTests extends ImportTestBase {
         "cp874, x-windows-874, ก€…",
         "latin1, windows-1252, “€”",
         "iso-8859-9, windows-1254, ğ€",
-        "1251, windows-1251, Ж",
+        "cp1251, windows-1251, Ж",
         "macintosh, x-MacRoman, ü",
         "utf-16, UTF-16LE, é",
         "utf-16, UTF-16, é",

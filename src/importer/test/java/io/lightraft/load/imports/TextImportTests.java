@@ -56,7 +56,7 @@ class TextImportTests extends ImportTestBase {
                 "\"id\",\"name\",\"price\"\n\"1\",\"Zoë, Jr.\",\"1234.5\"\n\"2\",\"\",\"-0.25\"\n",
                 OBJECTS,
                 "// prices\n[" + OBJECTS.replace("\n", ",\n") + ",]");
-        Stream<byte[]> encoded = Stream.of("windows-1252", "UTF-16", "UTF-16LE", "x-UTF-16LE-BOM", "X-UTF-32LE-BOM")
+        Stream<byte[]> encoded = Stream.of("UTF-16", "x-UTF-16LE-BOM", "X-UTF-32LE-BOM", "X-UTF-32BE-BOM")
                 .map(name -> CLEAN.getBytes(Charset.forName(name)));
         return Stream.of(texts.map(text -> text.getBytes(UTF_8)), encoded, Stream.of(packed.toByteArray()))
                 .flatMap(Function.identity())
@@ -188,15 +188,41 @@ class TextImportTests extends ImportTestBase {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"windows-1251 Москва", "Shift_JIS 東京都", "GBK 北京市", "windows-1250 Wrocław", "MacRoman Zürich"})
-    void asksForAnEncodingThatIsNotWestern(String example) throws IOException {
+            strings = {
+                "windows-1252 Zürich",
+                "windows-1250 Győr",
+                "windows-1251 Москва",
+                "Shift_JIS 東京都",
+                "GBK 北京市",
+                "MacRoman Zürich"
+            })
+    void asksForTheEncodingOfTextThatIsNotUtf8(String example) throws IOException {
         String[] words = example.split(" ");
         byte[] file = ("id,city\n1," + words[1]).getBytes(words[0]);
-        assertRefused(file, "line 2", "--encoding");
+        assertRefused(file, "line 2", "--encoding windows-1252");
 
         imported(file, "encoding=" + words[0]);
 
         assertThat(rows()).isEqualTo("1,'" + words[1] + "'");
+    }
+
+    @Test
+    void namesTheLineOfAnInvalidByteFarIntoTheFile() {
+        byte[] file = ("a,b\r\n" + "é,1\r\n".repeat(30_000) + "x,2").getBytes(UTF_8);
+        file[file.length - 1] = (byte) 0xC3;
+
+        assertRefused(file, "line 30002:", "invalid UTF-8");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16LE", "UTF-16BE", "UTF-32LE"})
+    void asksForTheEncodingOfWideTextWithoutAByteOrderMark(String encoding) throws IOException {
+        byte[] file = "id,city\n1,Bern".getBytes(encoding);
+        assertRefused(file, "line 1", "--encoding");
+
+        imported(file, "encoding=" + encoding);
+
+        assertThat(rows()).isEqualTo("1,'Bern'");
     }
 
     @Test
