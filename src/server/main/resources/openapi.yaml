@@ -1051,13 +1051,13 @@ components:
       in: query
       schema: { type: boolean }
       allowEmptyValue: true
-      description: CSV for a spreadsheet, with a byte order mark. Text that looks like a number gets an apostrophe.
+      description: CSV for a spreadsheet, with a byte order mark. Text that looks like a formula or a number gets an apostrophe.
     exact:
       name: exact
       in: query
       schema: { type: boolean }
       allowEmptyValue: true
-      description: CSV without an apostrophe before text that looks like a formula.
+      description: CSV with quotes around text that looks like a number, so that an exact import restores every type.
     noheaders:
       name: noheaders
       in: query

@@ -80,12 +80,10 @@ function table(answer, took, next, name, tools) {
 
 const plain = one => (one.type === 'null' ? null : one.type === 'blob' ? one.base64 : isNumber(one) ? numeral(one) : one.value)
 
-/** Keeps a spreadsheet from reading text as a formula, also where it splits cells at tabs or semicolons. */
 function csv({ columns, rows }) {
-  const text = value => (/^[=+\-@\t\r]/.test(value) ? `'${value}` : value).replace(/[;\t\r\n](?=[" ]*[=+\-@])/g, "$&'")
-  const quoted = value => (/[",;\t\r\n]/.test(value) || value !== value.trim() ? `"${value.replaceAll('"', '""')}"` : value)
-  const cell = one => (one.type === 'null' ? '' : isNumber(one) ? plain(one) : quoted(text(plain(one))))
-  return [columns.map(column => quoted(text(column.name))), ...rows.map(row => row.map(cell))].map(row => `${row.join(',')}\r\n`).join('')
+  const quoted = value => (/^$|[",;\\\t\r\n]/.test(value) || value !== value.trim() ? `"${value.replaceAll('"', '""')}"` : value)
+  const cell = one => (one.type === 'null' ? '' : isNumber(one) ? plain(one) : quoted(plain(one)))
+  return [columns.map(column => quoted(column.name)), ...rows.map(row => row.map(cell))].map(row => `${row.join(',')}\r\n`).join('')
 }
 
 /** Whole numbers that JavaScript can't hold stay as they are, and so does a second column of the same name. */

@@ -64,7 +64,7 @@ public final class SqlCommand extends RemoteCommand {
             description = "table (the default), csv, tsv, json, ndjson, markdown, or excel: CSV for a spreadsheet.")
     private String format = "table";
 
-    @Option(names = "--exact", description = "In csv and tsv, don't escape text that looks like a spreadsheet formula.")
+    @Option(names = "--exact", description = "In csv and tsv, quote text that looks like a number, for import --exact.")
     private boolean exact;
 
     @Option(names = "--no-headers", description = "Leave out the column names.")

@@ -144,6 +144,7 @@ final class CsvRows implements RowSource {
         emptyRows = new Tally();
         unevenRows = new Tally();
         repeatedHeaders = new Tally();
+        EscapeCheck escapes = new EscapeCheck(layout.dialect(), options, file.hasByteOrderMark());
         int skipped = layout.skippedLines();
         try (CsvParser parser = new CsvParser(file.reader(skipped), layout.dialect(), skipped, limit)) {
             for (CsvRecord record; (record = parser.next()) != null; ) {
@@ -160,11 +161,13 @@ final class CsvRows implements RowSource {
                     repeatedHeaders.add(record);
                 }
                 last = record;
+                escapes.add(record, names);
                 if (!handler.row(record.line, values(record))) {
                     return;
                 }
             }
         }
+        escapes.finish();
     }
 
     /** Blank lines are filler, unless they have exactly the fields of a row. */

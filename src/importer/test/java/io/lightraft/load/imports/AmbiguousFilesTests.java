@@ -155,7 +155,7 @@ class AmbiguousFilesTests extends ImportTestBase {
                 arguments(PAYMENTS + PAYMENTS, "line 4: the header is repeated"),
                 arguments(PAYMENTS + ",,\n,,\n", "line 4 and 1 more"),
                 arguments("n,a\n1,t\n2,f\n", "BOOLEAN"),
-                arguments("a,n\nx,1\ny,2\nz,\\N\n", "--null '\\N'"),
+                arguments("a,n\nx,1\ny,2\nz,NA\n", "--null 'NA'"),
                 arguments(json("[null,{'x':1},null,{'x':2}]"), "null in place of a row was skipped, 2 in all"),
                 arguments(json("{'AD':'Andorra','AE':'Emirates'}"), "--key \"*\""),
                 arguments(json("[{'a':{'x':1},'b':{'x':2}}]"), "--key \"*\""));

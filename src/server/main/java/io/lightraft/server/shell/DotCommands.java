@@ -36,7 +36,7 @@ final class DotCommands {
             .headers [on|off]     whether results begin with the column names
             .login NAME PASSWORD  log in as this user; or use .login TOKEN
             .mode [MODE]          the output format: %s
-                                  csv --exact: no apostrophe before text that looks like a formula
+                                  csv --exact: quotes around text that looks like a number
             .multiline [on|off]   off: a line ends a statement, too
             .nodes                the members of the cluster
             .nullvalue TEXT       what to print for NULL

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A table that is exported with --exact and imported again has the same values. */
+/** A table that is exported and imported again has the same texts, and with --exact the same types too. */
 class ExactRoundTripTests extends ImportTestBase {
 
     private static final List<String> TEXTS = List.of(
@@ -49,8 +49,12 @@ class ExactRoundTripTests extends ImportTestBase {
             .toList();
 
     private static String export(String separator) throws IOException {
+        return export(separator, OutputMode.CSV, /* exact= */ true);
+    }
+
+    private static String export(String separator, OutputMode mode, boolean exact) throws IOException {
         OutputFormat format = new OutputFormat();
-        format.mode(OutputMode.CSV, true);
+        format.mode(mode, exact);
         format.separator(separator);
         format.headers(true);
         StringWriter text = new StringWriter();
@@ -112,6 +116,53 @@ class ExactRoundTripTests extends ImportTestBase {
         sql.run("DROP TABLE t");
         imported(export(","));
         assertSameValues("a new table");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "+49 30",
+                "+4930",
+                "+49 301 234",
+                "=1+1",
+                "@ann",
+                "-",
+                "- item",
+                "-x",
+                "\t=1",
+                "\n+1",
+                "＝1",
+                "'+49 30",
+                "'007",
+                "\\N",
+                "C:\\new",
+                "a\\\\b",
+                "end\\"
+            })
+    void aTextComesBackWithoutAnyOption(String text) throws IOException {
+        for (String separator : List.of(",", ";", "\t", "|")) {
+            dropTables();
+            sql.run("CREATE TABLE source(id INTEGER, note TEXT)");
+            sql.run("INSERT INTO source VALUES(1, ?)", text);
+            String file = export(separator, OutputMode.CSV, /* exact= */ false);
+
+            imported(file);
+
+            assertSameValues(file);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"+49 30", "=1+1", "007", "MARCH1"})
+    void theApostrophesOfAnExportForSpreadsheetsAreStoredOnlyOnRequest(String text) throws IOException {
+        sql.run("CREATE TABLE source(id INTEGER, note TEXT)");
+        sql.run("INSERT INTO source VALUES(1, ?)", text);
+        String file = OutputFormat.BYTE_ORDER_MARK + export(",", OutputMode.EXCEL, /* exact= */ false);
+        assertRefused(file, "line 2", "--format csv", "--text \"note\"");
+
+        imported(file, "text=note");
+
+        assertThat(rows()).isEqualTo("1,''" + text + "'");
     }
 
     private static Function<List<String>, String> nth(int index) {

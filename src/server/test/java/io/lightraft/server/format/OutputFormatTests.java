@@ -73,12 +73,11 @@ class OutputFormatTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"=1+1", "+49 170", "-2+3", "@SUM(A1)", "\t=1", "\r=1", "\n=1", "  =1", "＝1", "=\"a,b\""})
-    void noTextBecomesAFormulaUnlessExactValuesAreAskedFor(String text) throws IOException {
-        for (OutputMode mode : List.of(OutputMode.CSV, OutputMode.TSV, OutputMode.EXCEL)) {
-            String rest = mode == OutputMode.EXCEL ? text.replaceAll("[\t\r\n]", "$0'") : text;
-            assertThat(field(mode, false, text)).isEqualTo("'" + rest);
-            assertThat(field(mode, true, text)).isEqualTo(text);
-        }
+    void aFormulaGetsAnApostropheOnlyForASpreadsheet(String text) throws IOException {
+        assertThat(field(OutputMode.EXCEL, false, text)).isEqualTo("'" + text.replaceAll("[\t\r\n]", "$0'"));
+        assertThat(field(OutputMode.EXCEL, true, text)).isEqualTo(text);
+        assertThat(field(OutputMode.CSV, false, text)).isEqualTo(text);
+        assertThat(field(OutputMode.TSV, false, text)).isEqualTo(text);
     }
 
     @Test

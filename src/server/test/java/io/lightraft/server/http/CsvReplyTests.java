@@ -26,7 +26,7 @@ class CsvReplyTests extends HttpApiTestBase {
     void answersCsvForSpreadsheetsOrWithExactValues() throws IOException {
         RawHttp.Reply reply = get("text/csv", QUERY, "");
         assertThat(reply.header("Content-Type")).isEqualTo("text/csv;charset=utf-8");
-        assertThat(reply.body()).isEqualTo("n,formula,code,name\r\n-1.5,'=1+1,007,\"Zoë, Jr.\"\r\n");
+        assertThat(reply.body()).isEqualTo("n,formula,code,name\r\n-1.5,=1+1,007,\"Zoë, Jr.\"\r\n");
         assertThat(get("text/csv", QUERY, "&exact&noheaders").body()).isEqualTo("-1.5,=1+1,\"007\",\"Zoë, Jr.\"\r\n");
         assertThat(get("text/csv", QUERY, "&excel&separator=%3B").body())
                 .isEqualTo("\uFEFFn;formula;code;name\r\n-1,5;'=1+1;'007;\"Zoë, Jr.\"\r\n");

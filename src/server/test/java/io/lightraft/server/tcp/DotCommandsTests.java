@@ -101,7 +101,7 @@ class DotCommandsTests extends ListenerTestSupport {
         String query = "SELECT 1 AS id, '=a, b' AS name, NULL AS n";
         try (NcClient client = connect()) {
             assertThat(client.ask(".mode csv")).isEmpty();
-            assertThat(client.ask(query)).isEqualTo("1,\"'=a, b\",\n");
+            assertThat(client.ask(query)).isEqualTo("1,\"=a, b\",\n");
             assertThat(client.ask("CREATE TABLE t(a)")).isEmpty();
             client.ask(".header ON");
             client.ask(".mode csv --exact");
