@@ -61,6 +61,7 @@ final class Script {
 
     private int line = 1;
     private boolean hasNoStatement = true;
+    private boolean hasMySqlHeader;
     /** The line of the first statement that is not valid UTF-8; 0 if there is none. */
     private int firstNonUtf8Line;
 
@@ -159,6 +160,7 @@ final class Script {
                 if (scanner.hasBegun()) {
                     return decode(bytes.toByteArray());
                 }
+                hasMySqlHeader |= MySqlEscapes.isHeader(bytes.toString(ISO_8859_1));
                 bytes.reset(); // an empty statement
                 newlinesBefore = newlines;
             }
@@ -264,7 +266,12 @@ final class Script {
         if (isNonUtf8 && firstNonUtf8Line == 0) {
             firstNonUtf8Line = line;
         }
-        return all.substring(start);
+        hasMySqlHeader |= MySqlEscapes.isHeader(all.substring(0, start));
+        String sql = all.substring(start);
+        if (MySqlEscapes.areIn(sql, hasMySqlHeader)) {
+            throw failure(SqlErrors.REFUSED, MySqlEscapes.PROBLEM);
+        }
+        return sql;
     }
 
     private static int firstToken(String statement) {

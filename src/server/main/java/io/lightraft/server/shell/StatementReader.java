@@ -1,5 +1,6 @@
 package io.lightraft.server.shell;
 
+import io.lightraft.load.MySqlEscapes;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.server.RequestMemory;
 import io.lightraft.sql.memory.HeapCost;
@@ -257,6 +258,9 @@ public final class StatementReader implements AutoCloseable {
         String problem = sent.indexOf('\0') >= 0
                 ? "a NUL character"
                 : sent.indexOf('\uFFFD') >= 0 ? problemOfEncoding(ByteBuffer.wrap(text, 0, length)) : "";
+        if (problem.isEmpty() && MySqlEscapes.areIn(sent, /* followsHeader= */ false)) {
+            problem = MySqlEscapes.PROBLEM;
+        }
         if (length > USUAL_BYTES) {
             text = new byte[USUAL_BYTES]; // a long statement must not be in memory twice while it runs
         }

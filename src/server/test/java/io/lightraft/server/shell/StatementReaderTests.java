@@ -126,6 +126,14 @@ class StatementReaderTests {
     }
 
     @Test
+    void theRowsOfAMySqlDumpAreNotRunIfTheyHaveEscapes() throws IOException {
+        assertThat(cut("INSERT INTO `t` VALUES ('a\\nb');", 1000))
+                .singleElement()
+                .asString()
+                .contains("1! ", "backslash escapes");
+    }
+
+    @Test
     void lineBreaksOfWindowsBecomeOrdinaryOnesWithinTextsToo() throws IOException {
         assertThat(cut("SELECT 'a\r\nb\rc';\r\n.tables\r\n", 1))
                 .containsExactly("-", "1 SELECT 'a\nb\rc'", "=", "3 .tables", "=");
