@@ -9,6 +9,7 @@ import java.io.InputStreamReader;
 import java.io.PushbackInputStream;
 import java.io.Reader;
 import java.util.Arrays;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,7 +80,17 @@ final class ScriptInput {
         if (lf < 0) {
             return indexOf(chunk, '\r') < 0 ? LineEnding.LF : LineEnding.CR;
         }
+        if (countCrsOutsideQuotes(Arrays.copyOf(chunk, lf)) > 1) {
+            return LineEnding.CR; // the LF is in a value, or was appended
+        }
         return lf > 0 && chunk[lf - 1] == '\r' ? LineEnding.CRLF : LineEnding.LF;
+    }
+
+    private static long countCrsOutsideQuotes(byte[] line) {
+        byte[] converted = new BareCrConverter().convert(line);
+        return IntStream.range(0, converted.length)
+                .filter(i -> converted[i] == '\n')
+                .count();
     }
 
     /** Reads on while a chunk ends in a CR, because its LF may be in the next one. */

@@ -244,6 +244,11 @@ class ScriptsTests {
         assertLoads(script.getBytes(UTF_8), "x\ry");
     }
 
+    @Test
+    void aScriptWithCrMayHaveAnLfInAValueAndAtItsEnd() throws Exception {
+        assertLoads("-- rows\rCREATE TABLE t(a);\rINSERT INTO t VALUES('x\ny');\r\n".getBytes(UTF_8), "x\ny");
+    }
+
     /** SQLite can't be interrupted while it expands this statement to 2^40 terms. */
     @Test
     @Timeout(60)

@@ -12,7 +12,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /**
  * Splits the input of a shell session into statements and dot commands, and passes each on as soon as its last byte
@@ -129,10 +128,11 @@ public final class StatementReader implements AutoCloseable {
                 checkEncoding(b);
             }
             if (lineEnding == LineEnding.CR_OR_CRLF) {
-                lineEnding = hasLf(bytes, i, count) ? LineEnding.LF : LineEnding.CR;
+                lineEnding = b == '\n' ? LineEnding.LF : LineEnding.CR;
+                checkFirstCr(bytes, i, count);
                 takeWithLineEnding('\r');
             } else if (lineEnding == LineEnding.UNKNOWN && (b == '\n' || isCrOutsideQuotes(b))) {
-                lineEnding = hasLf(bytes, i, count) ? LineEnding.LF : LineEnding.CR_OR_CRLF;
+                lineEnding = b == '\n' ? LineEnding.LF : LineEnding.CR_OR_CRLF;
             }
             if (lineEnding != LineEnding.CR_OR_CRLF) {
                 takeWithLineEnding(b);
@@ -143,8 +143,17 @@ public final class StatementReader implements AutoCloseable {
         }
     }
 
-    private static boolean hasLf(byte[] bytes, int from, int to) {
-        return IntStream.range(from, to).anyMatch(i -> bytes[i] == '\n');
+    /** Refuses a comment with one CR before its LF. SQLite ignores the text between them, but an editor shows it as SQL. */
+    private void checkFirstCr(byte[] bytes, int from, int to) throws UnusableInputException {
+        int end = from;
+        while (end < to && bytes[end] != '\r' && bytes[end] != '\n') {
+            end++;
+        }
+        boolean isComment = inCommand ? text[0] == '#' : scanner.isWithinLineComment();
+        if (isComment && end > from && end < to && bytes[end] == '\n') {
+            throw new UnusableInputException("line 1 ends in CR and line 2 in LF, so line 2 may be part of the comment."
+                    + " It was not run. Give all lines the same ending.");
+        }
     }
 
     private boolean isCrOutsideQuotes(int b) {

@@ -1,6 +1,7 @@
 package io.lightraft.server.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lightraft.server.RequestMemory;
 import java.io.IOException;
@@ -81,8 +82,24 @@ class StatementReaderTests {
     @Test
     void aCrEndsNoLineWithinQuotesOrInAScriptWithLf() throws IOException {
         assertThat(cut("--\rSELECT 'a\rb';", 1000)).contains("2 SELECT 'a\rb'");
-        assertThat(cut("-- a\rDROP TABLE t;\nSELECT 1; -- b\rDROP TABLE t;", 1000))
-                .containsExactly("=", "2 SELECT 1");
+        assertThat(cut("-- a\nSELECT 1; -- b\rDROP TABLE t;", 1000)).containsExactly("=", "2 SELECT 1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 11, 1000})
+    void linesWithLfMayFollowAScriptWithCr(int together) throws IOException {
+        for (String script : List.of("-- a\rSELECT 1;\r", "-- a\rSELECT 1;\r-- b", ".tables\rSELECT 1;")) {
+            assertThat(cut(script + "\n.status\n", together))
+                    .contains("2 SELECT 1")
+                    .anyMatch(piece -> piece.endsWith(" .status"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--", "#"})
+    void aCommentWithOneCrBeforeItsLfIsRefused(String marker) {
+        assertThatThrownBy(() -> cut(marker + " a\rDROP TABLE t;\nSELECT 1;\n", 1000))
+                .hasMessageContaining("line 2 may be part of the comment");
     }
 
     @ParameterizedTest

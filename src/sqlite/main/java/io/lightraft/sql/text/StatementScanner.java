@@ -149,6 +149,10 @@ public final class StatementScanner {
         return place == Place.BLOCK_COMMENT || place == Place.STAR_IN_COMMENT;
     }
 
+    public boolean isWithinLineComment() {
+        return place == Place.LINE_COMMENT;
+    }
+
     private boolean parameter(int c) {
         if (isNamePart(c)) {
             named = true;
