@@ -116,9 +116,7 @@ final class ColumnForms {
                         casts -> kinds(sql, dialect, replaced(given, casts)),
                         query);
         List<Argument> cast = replaced(given, translated.castValues());
-        return mode == TypeMode.DECLARED
-                ? withValues(translated.statement(), cast, query)
-                : bindForSqlite(translated.statement().sql(), cast, query);
+        return withValues(translated.statement(), cast, query);
     }
 
     /** @param values by the number of their parameter */

@@ -112,7 +112,7 @@ final class GeneratedKeys {
             return List.of();
         } else if (hasChosenColumns()) {
             return columnsOf(table).stream().map(GeneratedKeys::quoted).toList();
-        } else if (mode.isPostgresql15()) {
+        } else if (mode.isPostgresql()) {
             return List.of("*");
         } else if (insert.fromQuery()) {
             return List.of(); // its keys could exceed the size that a write may return

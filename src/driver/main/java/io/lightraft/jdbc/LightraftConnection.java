@@ -59,7 +59,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     final ColumnOrigins origins;
     final ColumnForms forms;
 
-    /** Present with {@code compatibility=postgresql}. */
+    /** Present with {@code compatibility=postgresql-15}. */
     final Optional<Compatibility> compatibility;
 
     private final Map<SchemaNames.Level, SchemaNames.Selection> selected = new ConcurrentHashMap<>();
@@ -77,8 +77,6 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
         TypeMode types = url.get(Property.TYPES).equals("declared") ? TypeMode.DECLARED : TypeMode.SQLITE;
         this.compatibility = url.isPostgresql()
                 ? Optional.of(new Compatibility(
-                        url.compatibility(),
-                        types,
                         session.tableKeys,
                         dateTimes,
                         url.isOn(Property.CASE_SENSITIVE_LIKE),
@@ -88,7 +86,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     }
 
     static LightraftConnection open(ConnectionUrl url) throws SQLException {
-        if (url.compatibility().isPostgresql15()) {
+        if (url.isPostgresql()) {
             ZoneWarning.check(url.zone());
         }
         LightraftConnection connection = new LightraftConnection(url);
@@ -379,8 +377,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
 
     @Override
     public boolean listsSequencesAsTables() {
-        return !url.compatibility().isPostgresql15()
-                || compatibility.orElseThrow().variables.listsSequencesAsTables();
+        return compatibility.isEmpty() || compatibility.get().variables.listsSequencesAsTables();
     }
 
     @Override

@@ -204,7 +204,7 @@ final class LightraftResultSet extends NavigableResultSet implements SelfWrapper
     @Override
     public boolean getBoolean(int column) throws SQLException {
         Object value = value(column);
-        return Values.truth(value) || (origin.mode().isPostgresql15() && "true".equals(value)); // as ->> gives it
+        return Values.truth(value) || (origin.mode().isPostgresql() && "true".equals(value)); // as ->> gives it
     }
 
     @Override

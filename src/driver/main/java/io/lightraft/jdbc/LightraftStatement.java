@@ -337,7 +337,7 @@ class LightraftStatement extends PlainStatement {
 
     /** Lets keys have the classes that a query gives to their columns. */
     private Origin originOfKeys(Rows keys) {
-        Insert insert = executed.isEmpty() || !connection.compatibilityMode().isPostgresql15()
+        Insert insert = executed.isEmpty() || !connection.compatibilityMode().isPostgresql()
                 ? null
                 : executed.get(0).sql().insert();
         if (insert == null) {

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An execution with {@code compatibility=postgresql}. It hands statements in SQLite's SQL to an ordinary one, and runs
+ * An execution with {@code compatibility=postgresql-15}. It hands statements in SQLite's SQL to an ordinary one, and runs
  * those that take several requests by itself, each all or nothing.
  */
 final class PostgresExecution implements Runner {

@@ -52,7 +52,7 @@ final class OwnComparison {
                     earlierScript,
                     cluster -> new Application(
                             "baseline",
-                            () -> driver.connect(cluster.url() + "?compatibility=postgresql", new Properties())));
+                            () -> driver.connect(cluster.url() + "?compatibility=postgresql-15", new Properties())));
         }
     }
 

@@ -52,7 +52,7 @@ final class DeployedInstance {
                 TIMEOUT,
                 /* memory= */ null,
                 Duration.parse(args[2]),
-                Map.of("compatibility", "postgresql"),
+                Map.of("compatibility", "postgresql-15"),
                 args.length > 3 ? new LightraftProperties.Backup(args[3], 1, 30, null, null, null, false, false) : null,
                 /* limits= */ null);
         EmbeddedNode node = new EmbeddedNode(properties, failure -> System.exit(1));

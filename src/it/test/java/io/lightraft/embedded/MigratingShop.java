@@ -48,7 +48,7 @@ final class MigratingShop {
                 "-cp",
                 classes + File.pathSeparator + libraries,
                 MigratingShop.class.getName(),
-                "--lightraft.jdbc.compatibility=postgresql");
+                "--lightraft.jdbc.compatibility=postgresql-15");
     }
 
     public static void main(String[] args) {

@@ -52,7 +52,7 @@ public class OnePassTests {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"types=declared", "compatibility=postgresql", "compatibility=postgresql-15"})
+    @ValueSource(strings = {"types=declared", "compatibility=postgresql-15"})
     void aStatementIsParsedBoundAndPrintedOnce(String option) throws Exception {
         try (Connection connection = connect(option)) {
             for (String sql : List.of(

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("thorough")
 class SentSqlTests {
     private static final Path RESOURCES = Path.of("src/it/test/resources/postgres");
-    private static final String POSTGRESQL = "compatibility=postgresql";
+    private static final String POSTGRESQL = "compatibility=postgresql-15";
     private static final int STATEMENTS = Integer.getInteger("sent.statements", 90);
     private static final Pattern DATA_STATEMENT =
             Pattern.compile("(?is)\\(*(select|values|with|insert|update|delete)\\b.*");
@@ -54,16 +54,11 @@ class SentSqlTests {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "sqlite, types=sqlite",
-        "declared, types=declared",
-        "postgresql, " + POSTGRESQL,
-        "postgresql-15, " + POSTGRESQL + "-15"
-    })
+    @CsvSource({"sqlite, types=sqlite", "declared, types=declared", "postgresql-15, " + POSTGRESQL})
     void generatedStatements(String name, String mode) throws Exception {
         List<String> released = Files.readAllLines(RESOURCES.resolve("released.sql"));
         withDatabase(mode, this::runTypedStatements);
-        withDatabase(mode, connection -> runNestedStatements(connection, mode.startsWith(POSTGRESQL), released));
+        withDatabase(mode, connection -> runNestedStatements(connection, mode.equals(POSTGRESQL), released));
         compareWith(name);
     }
 

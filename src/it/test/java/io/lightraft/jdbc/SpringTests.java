@@ -58,7 +58,7 @@ class SpringTests {
         String locations = "spring.flyway.locations";
         Map<String, Object> application = Map.of(
                 "spring.datasource.url",
-                "jdbc:lightraft://db1:4001/?compatibility=postgresql",
+                "jdbc:lightraft://db1:4001/?compatibility=postgresql-15",
                 driver,
                 "org.postgresql.Driver",
                 locations + "[0]",

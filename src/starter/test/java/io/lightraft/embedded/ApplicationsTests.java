@@ -130,7 +130,7 @@ class ApplicationsTests {
     @Test
     void migrationsForPostgresqlRunIfThePropertySaysSo() {
         application
-                .withPropertyValues("lightraft.jdbc.compatibility=postgresql")
+                .withPropertyValues("lightraft.jdbc.compatibility=postgresql-15")
                 .run(context -> {
                     JdbcTemplate db = new JdbcTemplate(context.getBean(DataSource.class));
                     context.getBean(EmbeddedNode.class).beginSchemaChange();

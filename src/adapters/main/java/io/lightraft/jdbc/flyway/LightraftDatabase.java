@@ -21,7 +21,7 @@ final class LightraftDatabase extends SQLiteDatabase {
     private static final String VIRTUAL_TABLES = "SELECT name FROM sqlite_schema WHERE type = 'table' AND rootpage = 0";
     private static final String NAMES = "SELECT name FROM sqlite_schema WHERE type = ? AND name NOT GLOB 'sqlite_*'";
 
-    /** Present with {@code compatibility=postgresql}. */
+    /** Present with {@code compatibility=postgresql-15}. */
     private final Optional<SessionVariables> variables;
 
     private final String schemaBefore;

@@ -413,13 +413,13 @@ public class LightraftDialect extends LockingDialect {
 
     @Override
     public NullOrdering getNullOrdering() {
-        return traits.mode().isPostgresql15() ? NullOrdering.GREATEST : NullOrdering.SMALLEST;
+        return traits.mode().isPostgresql() ? NullOrdering.GREATEST : NullOrdering.SMALLEST;
     }
 
     /** Hibernate takes a sequence for a table, and must find it when it validates or updates a schema. */
     @Override
     public void augmentPhysicalTableTypes(List<String> types) {
-        if (traits.mode().isPostgresql15()) {
+        if (traits.mode().isPostgresql()) {
             types.add("SEQUENCE");
         }
     }

@@ -21,7 +21,7 @@ import org.hibernate.service.spi.ServiceRegistryImplementor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * With {@code compatibility=postgresql}, ignores a dialect that the application names for its earlier database. That one
+ * With {@code compatibility=postgresql-15}, ignores a dialect that the application names for its earlier database. That one
  * would start, and then fail at the first statement that needs a part of that database.
  */
 final class NamedDialects implements StandardServiceInitiator<DialectFactory> {

@@ -159,7 +159,7 @@ final class SchemaExporters {
     }
 
     /** The helper tables of bulk statements. SQLite numbers their rows only if that number is the whole key, and
-     * {@code compatibility=postgresql} only if it is asked to. */
+     * {@code compatibility=postgresql-15} only if it is asked to. */
     static final class HelperTables extends StandardTemporaryTableExporter {
 
         /** Whether a start replaces those of an earlier one, which may lack columns. */

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lightraft as Liquibase sees it. It is still {@code sqlite} in a changelog's {@code dbms}, and has SQLite's types. With
- * {@code compatibility=postgresql} it is {@code postgresql}, and has the types of that.
+ * {@code compatibility=postgresql-15} it is {@code postgresql}, and has the types of that.
  */
 public class LightraftDatabase extends SQLiteDatabase {
 

@@ -27,7 +27,7 @@ abstract class LightraftGenerator extends AbstractSqlGenerator<AbstractSqlStatem
             LightraftDatabase database,
             SqlGeneratorChain<AbstractSqlStatement> standard);
 
-    /** Whether the driver does the work with {@code compatibility=postgresql}. */
+    /** Whether the driver does the work with {@code compatibility=postgresql-15}. */
     boolean isSentAsToPostgresql(AbstractSqlStatement statement) {
         return false;
     }

@@ -35,7 +35,7 @@ public final class SqliteDefaults {
     /** Like {@link #of(PropertyResolver)}, for a URL with this {@code compatibility}. */
     public static Map<String, Object> of(PropertyResolver application, CompatibilityMode mode) {
         Map<String, Object> defaults = new HashMap<>(PROPERTIES);
-        if (!mode.isPostgresql15()) {
+        if (!mode.isPostgresql()) {
             defaults.putAll(SCRIPTS);
         }
         // Quartz's in-memory store refuses to start with a property that it doesn't know.

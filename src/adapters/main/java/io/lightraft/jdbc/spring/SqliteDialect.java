@@ -95,6 +95,6 @@ public final class SqliteDialect extends AbstractDialect implements JdbcDialect 
 
     @Override
     public JdbcArrayColumns getArraySupport() {
-        return mode.isPostgresql15() ? JdbcArrayColumns.DefaultSupport.INSTANCE : JdbcArrayColumns.Unsupported.INSTANCE;
+        return mode.isPostgresql() ? JdbcArrayColumns.DefaultSupport.INSTANCE : JdbcArrayColumns.Unsupported.INSTANCE;
     }
 }

@@ -45,7 +45,7 @@ public final class ColumnsMetaData implements ResultSetMetaData, SelfWrapper {
         default DeclaredType typeOf(int column, int columns, DeclaredType declared) throws SQLException {
             if (declared.name().isEmpty()) {
                 return computedType(column, columns);
-            } else if (!mode().isPostgresql15()) {
+            } else if (!mode().isPostgresql()) {
                 return declared;
             } else if (declared.isUuid()) {
                 return DeclaredType.UUID_OBJECT;

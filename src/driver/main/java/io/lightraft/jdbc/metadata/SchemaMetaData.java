@@ -120,12 +120,12 @@ public final class SchemaMetaData extends EmptyAnswers implements SelfWrapper {
     /** Libraries choose their SQL by this name. The adapters in this jar go by the driver's. */
     @Override
     public String getDatabaseProductName() {
-        return schema.compatibilityMode().isPostgresql15() ? "PostgreSQL" : "SQLite";
+        return schema.compatibilityMode().isPostgresql() ? "PostgreSQL" : "SQLite";
     }
 
     @Override
     public boolean nullsAreSortedHigh() {
-        return schema.compatibilityMode().isPostgresql15();
+        return schema.compatibilityMode().isPostgresql();
     }
 
     @Override
@@ -135,7 +135,7 @@ public final class SchemaMetaData extends EmptyAnswers implements SelfWrapper {
 
     @Override
     public String getDatabaseProductVersion() throws SQLException {
-        if (schema.compatibilityMode().isPostgresql15()) {
+        if (schema.compatibilityMode().isPostgresql()) {
             return CompatibilityMode.POSTGRESQL_VERSION;
         }
         String known = version;

@@ -10,10 +10,8 @@ import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.text.Pass;
 import io.lightraft.jdbc.text.TableColumn;
 import io.lightraft.jdbc.text.TypedSql;
-import io.lightraft.jdbc.value.CompatibilityMode;
 import io.lightraft.jdbc.value.DateTimes;
 import io.lightraft.jdbc.value.DeclaredType;
-import io.lightraft.jdbc.value.TypeMode;
 import io.lightraft.jdbc.value.UuidForm;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
@@ -113,13 +111,9 @@ public final class Compatibility {
                 DataStatement statement = new DataStatement(binding.get(), settings, isView);
                 Pass pass = statement.bind();
                 AssumedSchema forForms = new AssumedSchema(catalog);
-                boolean givesForms = settings.types() == TypeMode.DECLARED;
-                TypedSql typed = givesForms
-                        ? pass.withForms(settings.parameterKinds(), forForms, settings.dateTimes())
-                        : pass.withoutForms();
+                TypedSql typed = pass.withForms(settings.parameterKinds(), forForms, settings.dateTimes());
                 // A lookup by a number is the same in any schema, and should cost a node nothing.
-                boolean assumes = givesForms
-                        && (!forForms.isEmpty() || !typed.sql().text().equals(sql));
+                boolean assumes = !forForms.isEmpty() || !typed.sql().text().equals(sql);
                 String assumed = assumes ? catalog.comment() : "";
                 return new Rewritten(
                         typed,
@@ -135,8 +129,6 @@ public final class Compatibility {
         }
     }
 
-    private final CompatibilityMode mode;
-    private final TypeMode types;
     private final TableKeys cache;
     private final DateTimes dateTimes;
     private final boolean likeRespectsCase;
@@ -144,16 +136,8 @@ public final class Compatibility {
 
     public final SessionVariables variables;
 
-    public Compatibility(
-            CompatibilityMode mode,
-            TypeMode types,
-            TableKeys cache,
-            DateTimes dateTimes,
-            boolean likeRespectsCase,
-            SessionVariables variables) {
+    public Compatibility(TableKeys cache, DateTimes dateTimes, boolean likeRespectsCase, SessionVariables variables) {
         this.variables = variables;
-        this.mode = mode;
-        this.types = types;
         this.cache = cache;
         this.dateTimes = dateTimes;
         this.likeRespectsCase = likeRespectsCase;
@@ -161,7 +145,7 @@ public final class Compatibility {
 
     private DataStatement.Settings settings(ParameterTypes parameterTypes, List<ParameterKind> kinds) {
         ZoneOffset offset = dateTimes.zone().getRules().getOffset(Instant.now());
-        return new DataStatement.Settings(mode, types, dateTimes, offset, likeRespectsCase, parameterTypes, kinds);
+        return new DataStatement.Settings(dateTimes, offset, likeRespectsCase, parameterTypes, kinds);
     }
 
     private Rewriting rewriting(String sql, ParameterTypes parameterTypes, List<ParameterKind> kinds) {
@@ -184,9 +168,7 @@ public final class Compatibility {
         } else if (sql.isDataStatement()) {
             return callsSequences(sql) ? Handling.USES_SEQUENCES : Handling.SENT;
         } else if (Statements.isWithoutEffect(sql.text())) {
-            return mode.isPostgresql15() && new Cursor(sql.text()).sees("CREATE SCHEMA")
-                    ? Handling.INTERPRETED
-                    : Handling.IGNORED;
+            return new Cursor(sql.text()).sees("CREATE SCHEMA") ? Handling.INTERPRETED : Handling.IGNORED;
         }
         return INTERPRETED.contains(sql.firstWord()) ? Handling.INTERPRETED : Handling.SENT;
     }
@@ -266,11 +248,10 @@ public final class Compatibility {
     private Optional<Object> castValue(@Nullable Object given, DataType type) throws SQLException {
         if (given != null && type.is(DataType.Kind.INTERVAL)) {
             return Optional.of(Intervals.bound(given));
-        } else if (given instanceof Timestamp moment && type.is(DataType.Kind.DATE) && mode.isPostgresql15()) {
+        } else if (given instanceof Timestamp moment && type.is(DataType.Kind.DATE)) {
             return Optional.of(moment.toLocalDateTime().toLocalDate()); // PostgreSQL's driver sends it without a type
         } else if (given instanceof String text
                 && type.is(DataType.Kind.UUID)
-                && mode.isPostgresql15()
                 && UuidForm.parse(text).isEmpty()) {
             throw new SQLDataException("Cannot cast " + text + " to UUID. Correct that value", "22P02");
         } else if (given instanceof String text && type.is(DataType.Kind.ARRAY) && text.startsWith("{")) {
@@ -349,14 +330,15 @@ public final class Compatibility {
 
             @Override
             public List<DeclaredType> types(String query) throws SQLException {
-                return new ResultTypes(query, ParameterTypes.NONE, mode).forCopy(cache.catalog(session));
+                return new ResultTypes(query, ParameterTypes.NONE).forCopy(cache.catalog(session));
             }
         };
         Schema schema = new Schema(session);
-        SearchPath path =
-                mode.isPostgresql15() ? variables.searchPath().withoutMissing(schema) : variables.searchPath();
+        SearchPath path = variables.searchPath().withoutMissing(schema);
         try {
-            new Statements(new Tables(schema, new Casts(dateTimes), dateTimes.zone(), path, mode), queries)
+            new Statements(
+                            new Tables(schema, new Casts(dateTimes), dateTimes.zone(), path, Dialect.POSTGRESQL),
+                            queries)
                     .run(sql.text());
         } catch (Refusal refusal) {
             throw refusal.within(sql.text());
@@ -378,6 +360,6 @@ public final class Compatibility {
             ParameterTypes.placesOf(values.get(i)).ifPresent(count -> places.put(number, count));
             DataType.ofValue(values.get(i)).ifPresent(type -> parameterTypes.put(number, type));
         }
-        return cache.derive(new ResultTypes(query, new ParameterTypes(parameterTypes, places), mode), lookups);
+        return cache.derive(new ResultTypes(query, new ParameterTypes(parameterTypes, places)), lookups);
     }
 }

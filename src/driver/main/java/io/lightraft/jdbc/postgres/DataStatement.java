@@ -36,9 +36,7 @@ import io.lightraft.jdbc.text.Sent;
 import io.lightraft.jdbc.text.SqlNames;
 import io.lightraft.jdbc.text.TableColumn;
 import io.lightraft.jdbc.text.Writes;
-import io.lightraft.jdbc.value.CompatibilityMode;
 import io.lightraft.jdbc.value.DateTimes;
-import io.lightraft.jdbc.value.TypeMode;
 import java.sql.SQLException;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -59,8 +57,6 @@ final class DataStatement implements DialectRules, Expressions.Context {
      * @param parameterTypes those of the {@link #typedParameters} that have been given fractions or dates, by their numbers
      */
     record Settings(
-            CompatibilityMode mode,
-            TypeMode types,
             DateTimes dateTimes,
             ZoneOffset offset,
             boolean likeRespectsCase,
@@ -121,7 +117,7 @@ final class DataStatement implements DialectRules, Expressions.Context {
         expressions = new Expressions(tree, names, types, this, casts);
         out = expressions.out;
         clauses = new Clauses(binding, out);
-        ordering = new Ordering(binding, out, settings.mode);
+        ordering = new Ordering(binding, out);
         labels = new Labels(binding, out);
         errors = new RowErrors(expressions);
         enums = new EnumOrder(binding, out);
@@ -155,9 +151,7 @@ final class DataStatement implements DialectRules, Expressions.Context {
             }
         }
         datesAmongTimestamps.addAll(datesAmongTimestamps());
-        if (settings.mode.isPostgresql15()) {
-            labels.foldAliases();
-        }
+        labels.foldAliases();
         for (Syntax node : tree.nodes()) {
             expressions.bind(node);
             if (node instanceof Cast cast && DataType.of(cast.type()).is(Kind.INTEGER)) {
@@ -223,23 +217,17 @@ final class DataStatement implements DialectRules, Expressions.Context {
         expressions.sent.print(node);
         if (node instanceof Query query) {
             clauses.endBeforeUpsert(query);
-            if (settings.mode.isPostgresql15()) {
-                errors.guardRows(query);
-            }
+            errors.guardRows(query);
         }
     }
 
     /** A node's operands have no SQL of their own once it is replaced, so what changes them comes first. */
     @Override
     public void write(Syntax node) throws SQLException {
-        boolean isPostgresql15 = settings.mode.isPostgresql15();
-        Conversion toLabel = Conversion.NONE;
-        if (isPostgresql15) {
-            expressions.jsonTexts.convertWithin(node);
-            errors.guard(node);
-            toLabel = enums.compare(node);
-            JsonOrder.compare(expressions, node);
-        }
+        expressions.jsonTexts.convertWithin(node);
+        errors.guard(node);
+        Conversion toLabel = enums.compare(node);
+        JsonOrder.compare(expressions, node);
         if (node instanceof Call) {
             ordering.translateWithin(node);
         }
@@ -250,10 +238,8 @@ final class DataStatement implements DialectRules, Expressions.Context {
             ordering.translateWithin(node);
             ordering.translate(node);
         }
-        if (isPostgresql15) {
-            labels.foldColumns(node);
-            labels.nameResult(node);
-        }
+        labels.foldColumns(node);
+        labels.nameResult(node);
         clauses.respell(node);
         if (node instanceof Select select) {
             expressions.series.addSource(select);
@@ -518,12 +504,25 @@ final class DataStatement implements DialectRules, Expressions.Context {
 
     @Override
     public boolean mayBeIndexed(Expression value) throws SQLException {
+        Expression defined = asDefined(value);
         for (String table : tables) {
-            if (indexed.contains(table, value)) {
+            if (indexed.contains(table, defined)) {
                 return true;
             }
         }
         return false;
+    }
+
+    /** A definition has a quotient of decimals as {@code a * 1.0 / b}. */
+    private Expression asDefined(Expression value) throws SQLException {
+        if (!(value instanceof Binary division
+                && division.operator().equals("/")
+                && types.of(division).is(Kind.DECIMAL))) {
+            return value;
+        }
+        Span span = division.span();
+        Binary real = new Binary(span, division.left(), "*", span, new Literal(span, Literal.Kind.DECIMAL, "1.0"));
+        return new Binary(span, real, "/", span, division.right());
     }
 
     @Override
@@ -538,12 +537,12 @@ final class DataStatement implements DialectRules, Expressions.Context {
 
     @Override
     public Optional<String> sortKey(Expression value) throws SQLException {
-        return settings.mode.isPostgresql15() ? Optional.of(ordering.sortKey(value)) : Optional.empty();
+        return Optional.of(ordering.sortKey(value));
     }
 
     @Override
     public boolean showsOffsets() {
-        return settings.mode.isPostgresql15();
+        return true;
     }
 
     @Override

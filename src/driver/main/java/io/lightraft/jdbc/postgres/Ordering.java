@@ -15,7 +15,6 @@ import io.lightraft.jdbc.syntax.Syntax.Select;
 import io.lightraft.jdbc.syntax.Syntax.SortTerm;
 import io.lightraft.jdbc.syntax.SyntaxTree;
 import io.lightraft.jdbc.text.SqlNames;
-import io.lightraft.jdbc.value.CompatibilityMode;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -43,7 +42,6 @@ final class Ordering {
     private final Names names;
     private final Rewriter out;
     private final boolean needsValues;
-    private final boolean foldsLabels;
 
     /** The SQL of the result columns, as it was before they got their labels. */
     private final IdentityHashMap<Item, String> values = new IdentityHashMap<>();
@@ -52,23 +50,20 @@ final class Ordering {
     private final EnumOrder enums;
     private final NotNull notNull;
 
-    /** The terms that must sort as in PostgreSQL, by their values. Empty unless the mode asks for that. */
+    /** The terms that must sort as in PostgreSQL, by their values. */
     private final IdentityHashMap<Syntax, SortTerm> terms = new IdentityHashMap<>();
 
     /** The UNIONs that are sorted by more than a column, which SQLite allows only outside them. */
     private final Set<Span> sortedOutside = new HashSet<>();
 
-    Ordering(Binding binding, Rewriter out, CompatibilityMode mode) {
+    Ordering(Binding binding, Rewriter out) {
         this.binding = binding;
         this.out = out;
         tree = binding.tree();
         names = binding.names();
         enums = new EnumOrder(binding, out);
         notNull = new NotNull(binding);
-        foldsLabels = mode.isPostgresql15();
-        if (mode.isPostgresql15()) {
-            tree.sortTerms().forEach(term -> terms.put(term.item().value(), term));
-        }
+        tree.sortTerms().forEach(term -> terms.put(term.item().value(), term));
         needsValues = !terms.isEmpty()
                 || tree.all(Select.class).stream()
                         .anyMatch(select -> select.distinctOn().isPresent());
@@ -225,7 +220,7 @@ final class Ordering {
     }
 
     private String labelOf(Names.Column column, Syntax source) {
-        for (Item item : foldsLabels && source instanceof Select select ? select.items() : List.<Item>of()) {
+        for (Item item : source instanceof Select select ? select.items() : List.<Item>of()) {
             Optional<Name> written = item.alias()
                     .or(() -> item.value() instanceof Reference name ? Optional.of(name.name()) : Optional.empty());
             if (written.filter(name -> name.text().equals(column.name())).isPresent()) {

@@ -11,7 +11,6 @@ import io.lightraft.jdbc.syntax.Nesting;
 import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.text.TableColumn;
-import io.lightraft.jdbc.value.CompatibilityMode;
 import io.lightraft.jdbc.value.DeclaredType;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
@@ -27,8 +26,7 @@ import java.util.UUID;
  *
  * @param sql as the program wrote it
  */
-record ResultTypes(String sql, ParameterTypes parameters, CompatibilityMode mode)
-        implements TableKeys.Derivation<List<DeclaredType>> {
+record ResultTypes(String sql, ParameterTypes parameters) implements TableKeys.Derivation<List<DeclaredType>> {
 
     private interface Declaring {
         DeclaredType of(Binding binding, Names.Column column) throws SQLException;
@@ -36,7 +34,7 @@ record ResultTypes(String sql, ParameterTypes parameters, CompatibilityMode mode
 
     @Override
     public List<DeclaredType> from(TableColumn.Catalog catalog) throws SQLException {
-        return ofColumns(catalog, this::declared);
+        return ofColumns(catalog, ResultTypes::declared);
     }
 
     /** Returns the types for a table that holds the result. As in PostgreSQL, they have no length or scale. */
@@ -62,10 +60,10 @@ record ResultTypes(String sql, ParameterTypes parameters, CompatibilityMode mode
         return List.copyOf(row);
     }
 
-    private DeclaredType declared(Binding binding, Names.Column column) throws SQLException {
+    private static DeclaredType declared(Binding binding, Names.Column column) throws SQLException {
         Typed typed = binding.types().typed(column);
         DataType type = typed.type();
-        if (type.equals(DataType.LONG_SUM) && mode.isPostgresql15()) {
+        if (type.equals(DataType.LONG_SUM)) {
             return DeclaredType.ofScale(0);
         }
         return switch (type.kind()) {
@@ -75,23 +73,19 @@ record ResultTypes(String sql, ParameterTypes parameters, CompatibilityMode mode
                 typed.places().isPresent() ? DeclaredType.ofScale(typed.places().getAsInt()) : DataType.NUMERIC.size();
             case INTEGER ->
                 (Types.isLong(type) || hasBigserial(binding, column) ? DataType.BIGINT : DataType.UNKNOWN).size();
-            case UUID -> mode.isPostgresql15() ? DeclaredType.UUID_OBJECT : DataType.UNKNOWN.size();
+            case UUID -> DeclaredType.UUID_OBJECT;
             case UNKNOWN -> (adds(column) ? DataType.BIGINT : type).size();
             case ARRAY -> ofArray(binding, column);
             default -> DataType.UNKNOWN.size();
         };
     }
 
-    private boolean hasZone(Binding binding, Names.Column column) throws SQLException {
-        return mode.isPostgresql15()
-                && binding.bases().of(column).map(BaseColumns::limitOf).equals(Optional.of(DataType.WITH_ZONE));
+    private static boolean hasZone(Binding binding, Names.Column column) throws SQLException {
+        return binding.bases().of(column).map(BaseColumns::limitOf).equals(Optional.of(DataType.WITH_ZONE));
     }
 
     /** Whether an integer is such a key, or is computed from one by arithmetic. */
-    private boolean hasBigserial(Binding binding, Names.Column column) throws SQLException {
-        if (!mode.isPostgresql15()) {
-            return false;
-        }
+    private static boolean hasBigserial(Binding binding, Names.Column column) throws SQLException {
         for (Names.Origin origin : column.origins()) {
             Deque<Expression> operands =
                     new ArrayDeque<>(origin instanceof Names.Selected selected ? List.of(selected.value()) : List.of());
@@ -108,15 +102,13 @@ record ResultTypes(String sql, ParameterTypes parameters, CompatibilityMode mode
     }
 
     /** A generated key counts as one unless it is known to be a {@code serial}. */
-    private boolean isBigserial(Optional<CreateTable.Column> column) {
-        return mode.isPostgresql15()
-                && column.filter(key -> key.constraints().stream().anyMatch(CreateTable.Constraint::isAutoincrement)
-                                && BaseColumns.limitOf(key).isEmpty())
-                        .isPresent();
+    private static boolean isBigserial(Optional<CreateTable.Column> column) {
+        return column.filter(key -> key.constraints().stream().anyMatch(CreateTable.Constraint::isAutoincrement)
+                        && BaseColumns.limitOf(key).isEmpty())
+                .isPresent();
     }
 
-    /** With {@code compatibility=postgresql}, programs read other arrays than those of {@code array_agg} as their JSON. */
-    private DeclaredType ofArray(Binding binding, Names.Column column) throws SQLException {
+    private static DeclaredType ofArray(Binding binding, Names.Column column) throws SQLException {
         Optional<Expression> aggregated = aggregated(binding, column, new Nesting());
         if (aggregated.isPresent()) {
             DataType element = binding.types().of(aggregated.get());
@@ -126,7 +118,7 @@ record ResultTypes(String sql, ParameterTypes parameters, CompatibilityMode mode
         }
         DataType element = DataType.ofElementsIn(
                 binding.bases().of(column).map(BaseColumns::limitOf).orElse(""));
-        return mode.isPostgresql15() ? element.size().inArray() : DataType.UNKNOWN.size();
+        return element.size().inArray();
     }
 
     /** Returns the argument of the {@code array_agg} that gives a column its values. */

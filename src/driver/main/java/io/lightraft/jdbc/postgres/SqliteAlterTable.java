@@ -3,19 +3,19 @@ package io.lightraft.jdbc.postgres;
 import static io.lightraft.jdbc.text.SqlNames.quote;
 
 import io.lightraft.jdbc.keys.RebuildScript;
+import io.lightraft.jdbc.syntax.Dialect;
 import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.text.CreateTable.Column;
 import io.lightraft.jdbc.text.CreateTable.Constraint;
 import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.text.SqlNames;
-import io.lightraft.jdbc.value.CompatibilityMode;
 import io.lightraft.jdbc.value.DateTimes;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Reads the ALTER TABLE that Liquibase and Hibernate send without {@code compatibility=postgresql}, for the same {@link
+ * Reads the ALTER TABLE that Liquibase and Hibernate send without {@code compatibility=postgresql-15}, for the same {@link
  * PendingChange} as {@link AlterTable}. Types, defaults and constraints are SQLite's, and are stored as they are written.
  */
 public final class SqliteAlterTable {
@@ -50,11 +50,7 @@ public final class SqliteAlterTable {
             return;
         }
         Tables tables = new Tables(
-                schema,
-                new Casts(dateTimes),
-                dateTimes.zone(),
-                new SearchPath(List.of(), ""),
-                CompatibilityMode.SQLITE);
+                schema, new Casts(dateTimes), dateTimes.zone(), new SearchPath(List.of(), ""), Dialect.SQLITE);
         tables.lock(List.of(name));
         new SqliteAlterTable(tables, name).run(words.items());
     }

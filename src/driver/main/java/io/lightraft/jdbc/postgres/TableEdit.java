@@ -2,6 +2,7 @@ package io.lightraft.jdbc.postgres;
 
 import static io.lightraft.jdbc.text.SqlNames.quote;
 
+import io.lightraft.jdbc.syntax.Dialect;
 import io.lightraft.jdbc.syntax.SyntaxTree;
 import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.text.CreateTable.Column;
@@ -88,7 +89,7 @@ final class TableEdit {
         if (!identity.isEmpty()) {
             makeIdentity(column, new Cursor(identity));
         }
-        if (tables.mode.isPostgresql15() && Sequences.of(column).isPresent() && !Types.isLong(dataType)) {
+        if (tables.dialect == Dialect.POSTGRESQL && Sequences.of(column).isPresent() && !Types.isLong(dataType)) {
             DataType.SERIAL.check(column.name()).ifPresent(column::add);
         }
         if (type.equalsIgnoreCase("IDENTITY") && table.primaryKey().isEmpty()) { // H2's type is the key too

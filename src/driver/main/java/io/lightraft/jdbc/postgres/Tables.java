@@ -16,7 +16,6 @@ import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.text.CreateTable.Column;
 import io.lightraft.jdbc.text.CreateTable.Constraint;
 import io.lightraft.jdbc.text.SqlNames;
-import io.lightraft.jdbc.value.CompatibilityMode;
 import java.sql.SQLException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -43,13 +42,15 @@ final class Tables {
     final Casts casts;
     final Dependents dependents;
     final SearchPath path;
-    final CompatibilityMode mode;
+
+    /** That of the statement. Liquibase and Hibernate also alter tables in SQLite's. */
+    final Dialect dialect;
 
     private final DeferredChecks deferredChecks;
     private final ZoneId zone;
 
-    Tables(Schema schema, Casts casts, ZoneId zone, SearchPath path, CompatibilityMode mode) {
-        this.mode = mode;
+    Tables(Schema schema, Casts casts, ZoneId zone, SearchPath path, Dialect dialect) {
+        this.dialect = dialect;
         this.path = path;
         dependents = new Dependents(schema);
         deferredChecks = new DeferredChecks(schema, dependents);
@@ -264,7 +265,7 @@ final class Tables {
 
     DataType typeNamed(String written) throws SQLException {
         DataType type = DataType.of(written);
-        if (type.is(Kind.ARRAY) && mode.isPostgresql15()) {
+        if (type.is(Kind.ARRAY) && dialect == Dialect.POSTGRESQL) {
             return DataType.arrayOf(DataType.ofElements(written));
         } else if (!type.is(Kind.UNKNOWN)) {
             return type;
@@ -282,7 +283,7 @@ final class Tables {
 
     /** Returns the name for a new column. PostgreSQL puts one without quotes into lower case. */
     String columnName(String name, String written) {
-        return mode.isPostgresql15() && name.equals(written) ? Labels.folded(name) : name;
+        return dialect == Dialect.POSTGRESQL && name.equals(written) ? Labels.folded(name) : name;
     }
 
     /** Translates SQL that becomes part of a definition, and may use the columns of a table. */

@@ -1,5 +1,5 @@
 /**
- * Implements {@code compatibility=postgresql}: a statement has the effect that it has in PostgreSQL, or fails.
+ * Implements {@code compatibility=postgresql-15}: a statement has the effect that it has in PostgreSQL, or fails.
  *
  * <p>{@link io.lightraft.jdbc.postgres.Compatibility} is the entry. A query or a change of rows stays one statement, and
  * goes through one {@link io.lightraft.jdbc.text.Pass}, for which {@code DataStatement} has this dialect's rules:

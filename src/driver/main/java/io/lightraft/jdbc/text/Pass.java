@@ -20,12 +20,7 @@ import java.util.List;
  */
 public record Pass(SyntaxTree tree, Names names, Rewriter out, DialectRules rules) {
 
-    /** Prints only the rules of the dialect. */
-    public TypedSql withoutForms() throws SQLException {
-        return TypedSql.unchanged(ParsedSql.of(new Edits(tree, out).print(rules)));
-    }
-
-    /** Also gives what is stored the form of its column, and makes comparisons independent of spellings. */
+    /** Gives what is stored the form of its column, and makes comparisons independent of spellings. */
     public TypedSql withForms(List<ParameterKind> kinds, TableColumn.Catalog catalog, DateTimes dateTimes)
             throws SQLException {
         ValueSources sources = new ValueSources(tree, names, rules, catalog, kinds);

@@ -19,9 +19,8 @@ public enum Property {
     SOCKET_TIMEOUT("0", "", "Timeout for a statement, in milliseconds or with a unit (5s). 0 means no limit"),
     COMPATIBILITY(
             "sqlite",
-            "sqlite|postgresql|postgresql-15",
-            "postgresql-15 runs an application from PostgreSQL or H2, with its migrations. It sets isolation and types."
-                    + " postgresql is its predecessor"),
+            "sqlite|postgresql-15",
+            "postgresql-15 runs an application from PostgreSQL or H2, with its migrations. It sets isolation and types"),
     ISOLATION(
             "serializable",
             "serializable|read-committed",
@@ -129,7 +128,7 @@ public enum Property {
         return millis.toString();
     }
 
-    private SQLException invalid(String value, String expected) {
+    SQLException invalid(String value, String expected) {
         return ConnectionUrl.invalid("Invalid value '" + value + "' for property " + key() + ". Expected " + expected);
     }
 

@@ -5,20 +5,14 @@ import java.util.stream.Stream;
 /** The values of the property {@code compatibility}. */
 public enum CompatibilityMode {
     SQLITE,
-    /** Programs may rely on its documented differences from PostgreSQL, so those stay. */
-    POSTGRESQL,
     /** PostgreSQL 15's behaviour is the contract, so any difference may be corrected. */
     POSTGRESQL_15;
 
     /** The release of PostgreSQL that the driver is compared with. */
     public static final String POSTGRESQL_VERSION = "15.0";
 
-    public boolean isPostgresql15() {
-        return this == POSTGRESQL_15;
-    }
-
     public boolean isPostgresql() {
-        return this != SQLITE;
+        return this == POSTGRESQL_15;
     }
 
     /** Returns {@link #SQLITE} also for an invalid value, which the driver refuses when it connects. */

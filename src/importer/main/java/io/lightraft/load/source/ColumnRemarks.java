@@ -10,7 +10,7 @@ import java.util.List;
 final class ColumnRemarks {
 
     private static final String TIME_LITERALS =
-            "a literal or a string must have the stored form, as in '2026-01-31 10:00:00.000', to equal a time. Write it so, or add compatibility=postgresql to the JDBC URL";
+            "a literal or a string must have the stored form, as in '2026-01-31 10:00:00.000', to equal a time. Write it so, or add compatibility=postgresql-15 to the JDBC URL";
 
     /** The digits of a second that SQLite's own clock has. */
     private static final int MILLISECOND_DIGITS = 3;
@@ -45,7 +45,7 @@ final class ColumnRemarks {
             case DECIMAL ->
                 List.of(
                         type.declaration().scale().isPresent()
-                                ? "decimals are computed in floating point, and not rounded when stored. Add compatibility=postgresql to the JDBC URL, and round() results in native SQL. Divide by 2.0 there, not by 2"
+                                ? "decimals are computed in floating point, and not rounded when stored. Add compatibility=postgresql-15 to the JDBC URL, and round() results in native SQL. Divide by 2.0 there, not by 2"
                                 : "decimals without a scale are computed in floating point, even with types=declared. Give them one in the source, as in NUMERIC(19, 2), or round() every result");
             case FLOAT ->
                 List.of(
@@ -56,7 +56,8 @@ final class ColumnRemarks {
                 List.of(
                         "JSON is stored and compared as it is written. Compare its parts, with ->>, which gives numbers and booleans as numbers: write = 2 and = true, not = '2' and = 'true'");
             case UUID ->
-                List.of("UUIDs are text in lower case. Write them so, or add compatibility=postgresql to the JDBC URL");
+                List.of(
+                        "UUIDs are text in lower case. Write them so, or add compatibility=postgresql-15 to the JDBC URL");
             case DATE ->
                 List.of(
                         "dates are text, and new ones aren't checked. Write them as '2026-01-31', without a time, and compute with date()");
@@ -78,7 +79,7 @@ final class ColumnRemarks {
 
     private static List<String> ofText(Collation collation) {
         String ofCase =
-                "LIKE ignores the case of A to Z and scans, and ORDER BY sorts by code point. Use GLOB, or add compatibility=postgresql to the JDBC URL; sort with COLLATE UNICODE_NOCASE";
+                "LIKE ignores the case of A to Z and scans, and ORDER BY sorts by code point. Use GLOB, or add compatibility=postgresql-15 to the JDBC URL; sort with COLLATE UNICODE_NOCASE";
         return switch (collation) {
             case BINARY -> List.of(ofCase);
             case RTRIM ->

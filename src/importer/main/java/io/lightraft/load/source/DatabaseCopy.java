@@ -59,7 +59,7 @@ public final class DatabaseCopy {
             AddedFunctions.define(to);
             to.setAutoCommit(false);
             report.advise(
-                    "Add compatibility=postgresql to the JDBC URL, for row locks, exact decimals and PostgreSQL's DDL. With --baseline, the import writes a migration for empty databases.");
+                    "Add compatibility=postgresql-15 to the JDBC URL, for row locks, exact decimals and PostgreSQL's DDL. With --baseline, the import writes a migration for empty databases.");
             report.advise("Review native SQL, which is SQLite's now: " + dialect.queryDifferences()
                     + ". An integer column keeps a fraction, so round() what you store. See docs/postgresql.md.");
             Migrations migrations = new Migrations(to, copy(from, dialect, to, cluster, names));

@@ -175,7 +175,7 @@ class StarterConsoleTests {
                 CREATE TABLE scan(id SERIAL PRIMARY KEY, parcel BIGINT REFERENCES parcel, at TIMESTAMP);
                 CREATE INDEX ON scan(parcel);
                 """);
-        DataSource source = nodes.get(0).dataSource(Map.of("compatibility", "postgresql"));
+        DataSource source = nodes.get(0).dataSource(Map.of("compatibility", "postgresql-15"));
         Flyway flyway = Flyway.configure()
                 .dataSource(source)
                 .locations("filesystem:" + migrations)

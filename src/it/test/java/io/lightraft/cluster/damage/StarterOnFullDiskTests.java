@@ -87,7 +87,7 @@ class StarterOnFullDiskTests {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"sqlite", "postgresql"})
+    @ValueSource(strings = {"sqlite", "postgresql-15"})
     void flywayAndAScriptThatHasRunBeforeRunAgainButNothingIsAdded(String compatibility) throws Exception {
         DataSource source = node.dataSource(Map.of("compatibility", compatibility));
         Path migrations = Files.createDirectory(directory.resolve("migrations"));
@@ -123,7 +123,7 @@ class StarterOnFullDiskTests {
                 "DELETE FROM event WHERE id IN (SELECT id FROM event LIMIT 5000)"
             })
     void theWaysOutWorkWithPostgresCompatibility(String sql) throws Exception {
-        DataSource source = node.dataSource(Map.of("compatibility", "postgresql"));
+        DataSource source = node.dataSource(Map.of("compatibility", "postgresql-15"));
         run(
                 source,
                 "CREATE SEQUENCE ticket",

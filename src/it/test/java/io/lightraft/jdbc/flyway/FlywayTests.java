@@ -56,7 +56,7 @@ class FlywayTests {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "?isolation=read-committed", "?compatibility=postgresql"})
+    @ValueSource(strings = {"", "?isolation=read-committed", "?compatibility=postgresql-15"})
     void buildsAnIndexConcurrentlyOutsideATransaction(String properties, @TempDir Path scripts) throws Exception {
         Files.writeString(
                 scripts.resolve("V1__table.sql"), "CREATE TABLE a(n INT);\nCREATE INDEX concurrently ON a(n);");
@@ -96,7 +96,7 @@ class FlywayTests {
             throws Exception {
         Files.writeString(scripts.resolve("V1__table.sql"), "CREATE TABLE a(n int);");
         try (OneNode node = OneNode.shared()) {
-            String url = node.url + "?compatibility=postgresql";
+            String url = node.url + "?compatibility=postgresql-15";
             forPostgresql(url, scripts).load().migrate();
             Files.writeString(scripts.resolve("V2__change.sql"), migration);
             Flyway impatient = forPostgresql(url + "&socketTimeout=1s", scripts)
@@ -134,7 +134,7 @@ class FlywayTests {
                 """);
         try (OneNode node = OneNode.shared();
                 Connection connection = node.connect("")) {
-            forPostgresql(node.url + "?compatibility=postgresql", scripts)
+            forPostgresql(node.url + "?compatibility=postgresql-15", scripts)
                     .schemas("shop")
                     .placeholders(Map.of("word", "one"))
                     .load()
@@ -149,8 +149,8 @@ class FlywayTests {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "?compatibility=postgresql",
-                "?compatibility=postgresql&isolation=serializable",
+                "?compatibility=postgresql-15",
+                "?compatibility=postgresql-15&isolation=serializable",
                 "?begin=immediate"
             })
     void instancesThatStartTogetherRunEachMigrationOnce(String properties, @TempDir Path scripts) throws Exception {

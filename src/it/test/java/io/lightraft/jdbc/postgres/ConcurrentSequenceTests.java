@@ -24,7 +24,7 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 @Tag("thorough")
 class ConcurrentSequenceTests {
 
-    private static final String OPTIONS = "?compatibility=postgresql&socketTimeout=10s";
+    private static final String OPTIONS = "?compatibility=postgresql-15&socketTimeout=10s";
 
     private OneNode node;
     private Connection first;

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs each construct that {@code compatibility=postgresql} supports on real PostgreSQL and on Lightraft. Both must accept
+ * Runs each construct that {@code compatibility=postgresql-15} supports on real PostgreSQL and on Lightraft. Both must accept
  * the same statements, and give the same rows.
  */
 @Tag("thorough")
@@ -61,33 +61,30 @@ class DdlAsOnPostgresTests {
     }
 
     static Stream<Arguments> constructs() throws IOException {
-        return Stream.of(
-                        paragraphs("constructs.txt", "postgresql"),
-                        paragraphs("constructs.txt", "postgresql-15"),
-                        paragraphs("constructs-15.txt", "postgresql-15"))
+        return Stream.of(paragraphs("constructs.txt"), paragraphs("constructs-15.txt"))
                 .flatMap(List::stream);
     }
 
     /** A file has a paragraph for each construct: a title, then one statement on each line. */
-    private static List<Arguments> paragraphs(String name, String compatibility) throws IOException {
+    private static List<Arguments> paragraphs(String name) throws IOException {
         try (InputStream file = DdlAsOnPostgresTests.class.getResourceAsStream("/postgres/" + name)) {
             return Arrays.stream(new String(file.readAllBytes(), UTF_8).split("\n\n"))
                     .map(paragraph -> paragraph.lines().toList())
-                    .map(lines -> Arguments.of(compatibility, Named.of(lines.get(0), lines.subList(1, lines.size()))))
+                    .map(lines -> Arguments.of(Named.of(lines.get(0), lines.subList(1, lines.size()))))
                     .toList();
         }
     }
 
     @ParameterizedTest
     @MethodSource("constructs")
-    void bothAcceptAndStoreTheSame(String compatibility, List<String> lines) throws SQLException {
+    void bothAcceptAndStoreTheSame(List<String> lines) throws SQLException {
         try (Statement reset = postgres.createStatement()) {
             reset.execute(
                     "RESET ALL; DROP SCHEMA IF EXISTS public, elsewhere CASCADE; CREATE SCHEMA public; SET TIME ZONE 'UTC'");
         }
         SoftAssertions softly = new SoftAssertions();
         try (OneNode node = OneNode.shared();
-                Connection lightraft = node.connect("?compatibility=" + compatibility)) {
+                Connection lightraft = node.connect("?compatibility=postgresql-15")) {
             for (String line : lines) {
                 boolean fails = line.startsWith(FAILS);
                 String sql = fails ? line.substring(FAILS.length()) : line;

@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("thorough")
 class ExpressionsAsOnPostgresTests {
 
-    private static final String OPTION = "?compatibility=postgresql";
+    private static final String OPTION = "?compatibility=postgresql-15";
     private static final int STATEMENTS = 150;
 
     @TempDir
@@ -73,13 +73,12 @@ class ExpressionsAsOnPostgresTests {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {OPTION, OPTION + "-15"})
-    void generatedStatementsGiveTheSameValuesAndClasses(String option) throws SQLException {
+    @Test
+    void generatedStatementsGiveTheSameValuesAndClasses() throws SQLException {
         SoftAssertions softly = new SoftAssertions();
         try (OneNode node = OneNode.shared();
                 Connection postgres = DriverManager.getConnection(server.newDatabase());
-                Connection lightraft = node.connect(option)) {
+                Connection lightraft = node.connect(OPTION)) {
             for (long seed : Seeds.upTo(20)) {
                 NestedStatements statements = new NestedStatements(seed, /* hasFurtherForms= */ false);
                 createTables(statements, postgres, lightraft);
@@ -148,12 +147,10 @@ class ExpressionsAsOnPostgresTests {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {OPTION, OPTION + "-15"})
-    void moneyStaysExactWithAParameter(String option) throws SQLException {
+    @Test
+    void moneyStaysExactWithAParameter() throws SQLException {
         BigDecimal cents = new BigDecimal("0.30");
         assertSameAnswers(
-                option,
                 "CREATE TABLE t(id int, price numeric(9, 2)); INSERT INTO t VALUES (1, 0.10), (2, 1200.30)",
                 given("SELECT id FROM t WHERE price * ? = 0.30", 3),
                 given("SELECT id FROM t WHERE price - ? >= ?", new BigDecimal("1200"), cents),
@@ -167,7 +164,6 @@ class ExpressionsAsOnPostgresTests {
     void aTimestampBesideADateIsItsDay() throws SQLException {
         Timestamp morning = Timestamp.valueOf("2026-03-02 10:00:00");
         assertSameAnswers(
-                OPTION + "-15",
                 "CREATE TABLE t(id int, due date); INSERT INTO t VALUES (1, '2026-03-02'), (2, '2026-03-03')",
                 given("UPDATE t SET due = ? RETURNING due = '2026-03-02'", morning),
                 given("INSERT INTO t VALUES (3, ?) RETURNING due::text", morning),
@@ -176,11 +172,9 @@ class ExpressionsAsOnPostgresTests {
                 given("SELECT id FROM t WHERE due >= ?", morning.toLocalDateTime()));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {OPTION, OPTION + "-15"})
-    void anArrayMayBeATextOrHaveParameters(String option) throws SQLException {
+    @Test
+    void anArrayMayBeATextOrHaveParameters() throws SQLException {
         assertSameAnswers(
-                option,
                 "CREATE TABLE t(id bigint, due date, tags text[]); INSERT INTO t VALUES (1, '2026-03-02', NULL), (2, NULL, NULL)",
                 given("SELECT id FROM t WHERE id = ANY(?::bigint[])", "{1, 3, NULL}"),
                 given("SELECT id FROM t WHERE due = ANY(CAST(? AS date[]))", "{2026-3-2}"),
@@ -193,7 +187,6 @@ class ExpressionsAsOnPostgresTests {
     @Test
     void aSumOfBigintsIsADecimal() throws SQLException {
         assertSameAnswers(
-                OPTION + "-15",
                 "CREATE TABLE t(n int, cents bigint); INSERT INTO t VALUES (1, 150), (2, 9007199254740993)",
                 given("SELECT sum(n), sum(cents), coalesce(sum(cents), 0), sum(cents) + 1, max(cents) FROM t"),
                 given("SELECT sum(cents) / 100, sum(sum(cents)) OVER () FROM t WHERE n = 1"));
@@ -202,7 +195,6 @@ class ExpressionsAsOnPostgresTests {
     @Test
     void aComputedColumnHasPostgresLabel() throws SQLException {
         assertSameAnswers(
-                OPTION + "-15",
                 "CREATE TABLE t(id int, paid boolean); INSERT INTO t VALUES (1, true)",
                 (result, column) -> result.getMetaData().getColumnLabel(column),
                 given("SELECT count(*), count(paid), max(id) + 1, (min(id)), 1, count(*) > ? FROM t", 0),
@@ -219,16 +211,15 @@ class ExpressionsAsOnPostgresTests {
     }
 
     /** Compares the values and classes that some queries give after a script. */
-    private static void assertSameAnswers(String option, String script, Generated... queries) throws SQLException {
-        assertSameAnswers(option, script, Reader.WITH_CLASSES, queries);
+    private static void assertSameAnswers(String script, Generated... queries) throws SQLException {
+        assertSameAnswers(script, Reader.WITH_CLASSES, queries);
     }
 
-    private static void assertSameAnswers(String option, String script, Reader reader, Generated... queries)
-            throws SQLException {
+    private static void assertSameAnswers(String script, Reader reader, Generated... queries) throws SQLException {
         SoftAssertions softly = new SoftAssertions();
         try (OneNode node = OneNode.shared();
                 Connection postgres = DriverManager.getConnection(server.newDatabase());
-                Connection lightraft = node.connect(option)) {
+                Connection lightraft = node.connect(OPTION)) {
             for (Connection connection : List.of(postgres, lightraft)) {
                 try (Statement statement = connection.createStatement()) {
                     statement.execute("SET TIME ZONE 'UTC';" + script);

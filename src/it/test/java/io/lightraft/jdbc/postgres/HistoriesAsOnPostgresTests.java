@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 class HistoriesAsOnPostgresTests {
 
     private static final int STEPS = 30;
-    private static final String OPTION = "?compatibility=postgresql";
+    private static final String OPTION = "?compatibility=postgresql-15";
 
     /** Lightraft may change a type where PostgreSQL misses a cast or an operator, or has a view on the column. */
     private static final Set<String> STRICTER_TYPES = Set.of("0A000", "42804", "42883");

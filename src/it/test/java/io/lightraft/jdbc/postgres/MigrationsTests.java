@@ -26,11 +26,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
-/** What migrations do with {@code compatibility=postgresql} that can't be compared with PostgreSQL statement by statement. */
+/** What migrations do with {@code compatibility=postgresql-15} that can't be compared with PostgreSQL statement by statement. */
 @Tag("thorough")
 class MigrationsTests {
 
-    private static final String OPTION = "?compatibility=postgresql";
+    private static final String OPTION = "?compatibility=postgresql-15";
 
     private OneNode node;
     private Connection connection;

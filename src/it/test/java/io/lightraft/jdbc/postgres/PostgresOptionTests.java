@@ -43,11 +43,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
-/** What {@code compatibility=postgresql} does apart from the SQL that {@link DdlAsOnPostgresTests} compares. */
+/** What {@code compatibility=postgresql-15} does apart from the SQL that {@link DdlAsOnPostgresTests} compares. */
 @Isolated("Liquibase keeps its lock in a static registry, which each run resets")
 class PostgresOptionTests {
 
-    private static final String OPTION = "?compatibility=postgresql";
+    private static final String OPTION = "?compatibility=postgresql-15";
 
     private OneNode node;
     private Connection connection;
@@ -92,7 +92,7 @@ class PostgresOptionTests {
         db.execute("CREATE VIEW counted AS SELECT count(*) AS total FROM t");
 
         assertThat(db.queryForMap("""
-                SELECT count(*), coalesce(sum(n), 0) AS s, max(big), max(n), 7 AS seven, sum(price) p,
+                SELECT count(*), coalesce(sum(n), 0) AS s, max(big), max(n) AS m, 7 AS seven, sum(price) p,
                   sum(CASE WHEN price > 1 THEN 1 END) AS dear FROM t""").values()).containsExactly(1L, 2L, 3L, 2, 7, new BigDecimal("4.00"), 1L);
         assertThat(db.queryForMap("SELECT c, total FROM (SELECT count(*) c FROM t) x, counted")
                         .values())

@@ -30,7 +30,7 @@ import org.springframework.jdbc.core.simple.SimpleJdbcInsert;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.support.GeneratedKeyHolder;
 
-/** What programs pass and read through JDBC with {@code compatibility=postgresql}, apart from plain values. */
+/** What programs pass and read through JDBC with {@code compatibility=postgresql-15}, apart from plain values. */
 class PostgresValuesTests {
     private OneNode node;
     private Connection connection;
@@ -39,7 +39,7 @@ class PostgresValuesTests {
     @BeforeEach
     void connect() throws SQLException {
         node = OneNode.shared();
-        connection = node.connect("?compatibility=postgresql");
+        connection = node.connect("?compatibility=postgresql-15");
         db = new JdbcTemplate(new SingleConnectionDataSource(connection, true));
     }
 
@@ -100,7 +100,7 @@ class PostgresValuesTests {
                         statement.executeQuery("SELECT tags, array_agg(id), array_agg(due) FROM t GROUP BY tags")) {
             assertThat(row.next()).isTrue();
             assertThat((String[]) row.getArray(1).getArray()).containsExactly("a b", null);
-            assertThat(row.getObject(1)).isEqualTo("[\"a b\",null]");
+            assertThat(row.getObject(1)).hasToString("{\"a b\",NULL}");
             assertThat((Long[]) ((Array) row.getObject(2)).getArray()).containsExactly(1L);
             assertThat(row.getObject(3, LocalDate[].class)).containsExactly(LocalDate.of(2026, 3, 1));
         }
@@ -160,7 +160,8 @@ class PostgresValuesTests {
                         "INSERT INTO t(name) VALUES ('a') RETURNING id", Statement.RETURN_GENERATED_KEYS),
                 keys);
 
-        assertThat(column("SELECT id FROM t")).containsExactly(keys.getKeyAs(String.class));
+        assertThat(column("SELECT id FROM t"))
+                .containsExactly(keys.getKeyAs(UUID.class).toString());
     }
 
     @Test
@@ -178,7 +179,7 @@ class PostgresValuesTests {
 
     @Test
     void jooqReadsNestedTimestampsWithTheirOffset() throws SQLException {
-        try (Connection east = node.connect("?compatibility=postgresql&zone=+02:00")) {
+        try (Connection east = node.connect("?compatibility=postgresql-15&zone=+02:00")) {
             var jooq = DSL.using(east, SQLDialect.SQLITE);
             jooq.execute("CREATE TABLE t(zoned timestamptz, local timestamp)");
             jooq.execute("INSERT INTO t VALUES ('2026-07-01 08:00Z', '2026-07-01 08:00')");

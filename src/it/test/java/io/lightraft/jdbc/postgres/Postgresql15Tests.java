@@ -38,15 +38,13 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.support.GeneratedKeyHolder;
 
-/** How {@code compatibility=postgresql-15} differs from {@code postgresql}, apart from {@code constructs-15.txt}. */
+/** The classes, labels, errors and metadata that {@code compatibility=postgresql-15} takes from PostgreSQL. */
 class Postgresql15Tests {
     private static final String OPTION = "?compatibility=postgresql-15";
 
     private OneNode node;
     private Connection connection;
-    private Connection earlier;
     private JdbcTemplate db;
-    private JdbcTemplate earlierDb;
 
     @Entity(name = "Task")
     static class Task {
@@ -68,22 +66,19 @@ class Postgresql15Tests {
     void connect() throws SQLException {
         node = OneNode.shared();
         connection = node.connect(OPTION);
-        earlier = node.connect("?compatibility=postgresql");
         db = new JdbcTemplate(new SingleConnectionDataSource(connection, true));
-        earlierDb = new JdbcTemplate(new SingleConnectionDataSource(earlier, true));
     }
 
     @AfterEach
     void close() throws SQLException {
         connection.close();
-        earlier.close();
         node.close();
     }
 
     @Test
-    void bothValuesUseOneDatabaseEachByItsOwnRules() {
+    void resultsHavePostgresqlsLabelsClassesAndOrder() {
         UUID token = UUID.randomUUID();
-        earlierDb.execute(
+        db.execute(
                 "CREATE TYPE size AS ENUM ('small', 'large'); CREATE TABLE t(id bigserial PRIMARY KEY, Token uuid, s size, tags text[])");
         db.update(
                 "INSERT INTO t(token, s, tags) VALUES (?, 'small', ARRAY['a']), (NULL, 'large', NULL), (NULL, NULL, NULL)",
@@ -94,16 +89,19 @@ class Postgresql15Tests {
                 .containsExactly(
                         Map.entry("id", 1L), Map.entry("token", token), Map.entry("one", 1), Map.entry("Two", 2));
         assertThat(db.queryForMap(query).keySet()).containsExactly("id", "token", "one", "Two");
-        assertThat(earlierDb.queryForMap(query).keySet()).containsExactly("id", "Token", "One", "Two");
-        assertThat(earlierDb.queryForMap(query).values()).containsExactly(1, token.toString(), 1, 2);
         assertThat(db.queryForList("SELECT id FROM t ORDER BY s", Integer.class))
                 .containsExactly(1, 2, 3);
-        assertThat(earlierDb.queryForList("SELECT id FROM t ORDER BY s", Integer.class))
-                .containsExactly(3, 2, 1);
         assertThat(db.queryForMap("SELECT tags FROM t WHERE id = 1").get("tags"))
                 .isInstanceOf(Array.class)
                 .hasToString("{a}");
-        assertThat(earlierDb.queryForObject("SELECT 1 / 0", Object.class)).isNull();
+    }
+
+    @Test
+    void otherValuesAreRefused() {
+        assertThatThrownBy(() -> node.connect("?compatibility=postgresql"))
+                .hasMessage("Invalid value 'postgresql' for property compatibility. Expected sqlite or postgresql-15.");
+        assertThatThrownBy(() -> node.connect(OPTION + "&types=sqlite"))
+                .hasMessageStartingWith("Invalid value 'sqlite' for property types. Expected declared");
     }
 
     @Test
@@ -234,7 +232,6 @@ class Postgresql15Tests {
         assertThat(metadata.getDriverName()).startsWith("Lightraft");
         assertThat(tables(connection, "TABLE")).containsExactly("t", "u");
         assertThat(tables(connection, "SEQUENCE")).containsExactly("drawn", "s", "t_id_seq");
-        assertThat(tables(earlier, "TABLE")).hasSize(5);
     }
 
     private static List<String> tables(Connection connection, String type) throws SQLException {

@@ -218,7 +218,7 @@ class H2ImportTests extends DatabaseImportTestBase {
         Files.writeString(
                 folder.resolve("V2__pages.sql"),
                 "ALTER TABLE book ADD pages INT DEFAULT 7, ADD UNIQUE (sequel), DROP CONSTRAINT once;");
-        Flyway flyway = flyway(node.url + "?compatibility=postgresql", folder);
+        Flyway flyway = flyway(node.url + "?compatibility=postgresql-15", folder);
 
         assertThat(flyway.migrate().migrationsExecuted).isEqualTo(1);
         assertThat(rows("SELECT title, pages FROM book")).containsExactly("old|7");
@@ -248,7 +248,7 @@ class H2ImportTests extends DatabaseImportTestBase {
                     columns: [{column: {name: seen, type: '${when}'}}]}}]}""");
         liquibase(sourceUrl, "log.yaml");
         imported("--baseline", directory.toString());
-        String url = node.url + "?compatibility=postgresql";
+        String url = node.url + "?compatibility=postgresql-15";
 
         liquibase(url, "log.yaml");
         liquibase(url, "B1__baseline.sql");
