@@ -1632,7 +1632,7 @@ components:
         fallback:
           type: [string, "null"]
           description: Why a write of a READ COMMITTED transaction can't be logged as rows; null if the lock has another reason.
-          enum: [NOT_ONLY_ROWS, VIRTUAL_TABLE, FULL_TEXT_COMMAND, SYSTEM_TABLE, SEQUENCE_RESET, PRAGMA_FUNCTION, NESTED_JSON, SKIPPED_ROW, LONG_PATTERN, UNSUPPORTED_TABLE, INVALID_SCHEMA, ROW_TOO_LARGE, OLD_RULES, TEMPORARY_FILE, DISK_SPACE, TOO_MANY_LOCKS, TOO_MANY_BYTES, HEAP_SPACE, null]
+          enum: [NOT_ONLY_ROWS, VIRTUAL_TABLE, FULL_TEXT_COMMAND, SYSTEM_TABLE, SEQUENCE_RESET, PRAGMA_FUNCTION, NESTED_JSON, SKIPPED_ROW, LONG_PATTERN, UNSUPPORTED_TABLE, INVALID_SCHEMA, ROW_TOO_LARGE, TEMPORARY_FILE, DISK_SPACE, TOO_MANY_LOCKS, TOO_MANY_BYTES, HEAP_SPACE, null]
         explanation: { type: string }
         statement: { type: string }
     NewMember:

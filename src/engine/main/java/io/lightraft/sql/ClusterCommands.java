@@ -13,14 +13,12 @@ import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.LongCommand;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.connection.ClusterLimits;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -32,9 +30,6 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterCommands {
 
     private static final Duration MAX_LOAD_TIME = Duration.ofDays(1);
-
-    /** The first version of the rules in which a command can be sent in parts. */
-    private static final int RULES_WITH_PARTS = 2;
 
     private final Replicator<List<StatementResult>> replicator;
     private final ReaderPool readers;
@@ -82,24 +77,7 @@ public final class ClusterCommands {
     public void changeSettings(Map<String, Long> changes, Duration timeout) {
         checkTrusted();
         changes.forEach(readers.limits()::check);
-        Deadline deadline = Deadline.in(timeout);
-        if (rules().changesAutoAnalyzeAsSetting()) {
-            propose(new Command.ChangeSettings(changes), deadline);
-        } else {
-            changeUnderOldRules(changes, deadline);
-        }
-    }
-
-    /** Nodes of the previous release would ignore {@code autoAnalyze} among the other settings. */
-    private void changeUnderOldRules(Map<String, Long> changes, Deadline deadline) {
-        Map<String, Long> others = new LinkedHashMap<>(changes);
-        Long autoAnalyze = others.remove(ClusterLimits.AUTO_ANALYZE);
-        if (!others.isEmpty()) {
-            propose(new Command.ChangeSettings(others), deadline);
-        }
-        if (autoAnalyze != null) {
-            propose(Command.Register.ofAutoAnalyze(autoAnalyze != 0), deadline);
-        }
+        propose(new Command.ChangeSettings(changes), Deadline.in(timeout));
     }
 
     /**
@@ -190,10 +168,7 @@ public final class ClusterCommands {
             throw new ReplicaException.Rejected(String.valueOf(e.getMessage()));
         }
         // The first byte of a command is its format, which is also the first version of the rules that can read it.
-        int rules = rulesVersion.getAsInt();
-        boolean lacksFormat = rules < bytes[0];
-        boolean lacksParts = rules < RULES_WITH_PARTS && bytes.length > Command.PART_BYTES;
-        if (lacksFormat || lacksParts) {
+        if (rulesVersion.getAsInt() < bytes[0]) {
             throw new ReplicaException.Busy(
                     "a node of the cluster runs an older release that does not support this write. Nothing"
                             + " was done; upgrade all nodes, then retry.");

@@ -84,10 +84,9 @@ public final class Database implements SqlEngine {
         checks = new SchemaChecks(readers);
         commands = new ClusterCommands(replicator, readers, cluster.rulesVersion(), work);
         alters = new PortableAlters(this, readers, commands);
-        reads = new Reads(replicator, readers, commands, new LeaderQueries(client, commands), work);
+        reads = new Reads(replicator, readers, commands, new LeaderQueries(client), work);
         transactions = new SessionTransactions(
                 client,
-                commands,
                 drops,
                 new ReadOnlyTransactions(reads, client.unseenWrites(), readers, Duration.ofMillis(limits.idleMillis())),
                 new LocalTransactions(reads, limits, () -> readers.limits().readLeases() == LeaseMode.ALL),
@@ -100,7 +99,7 @@ public final class Database implements SqlEngine {
                 replicator, readers, commands, new Claims(replicator::leadership, cluster.claims(), System::nanoTime));
         Statistics statistics = new Statistics(this, reads, writes, readers, commands);
         IndexBuilds builds = new IndexBuilds(commands, reads, readers);
-        upkeep = new Upkeep(replicator, readers, commands, builds, statistics.automatic());
+        upkeep = new Upkeep(replicator, readers, builds, statistics.automatic());
         router = new StatementRouter(reads, writes, transactions, feed, statistics, builds);
         runner = new PlanRunner(router, reads, checks, drops, log.statementStats());
         descriptions = new Descriptions(this, reads);

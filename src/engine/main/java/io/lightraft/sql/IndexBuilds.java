@@ -6,7 +6,6 @@ import io.lightraft.sql.analysis.StatementAnalyzer;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.Command.BuildIndex.Step;
-import io.lightraft.sql.command.ErrorCode;
 import io.lightraft.sql.command.IndexState;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
@@ -48,9 +47,6 @@ final class IndexBuilds {
     /** How long a client waits for the helpers of a dropped index to go. The leader removes the rest. */
     private static final Duration CLEANUP_TIME = Duration.ofSeconds(5);
 
-    private static final Failed NEEDS_UPGRADE = new Failed(
-            ErrorCode.UPGRADE_PENDING.refine(SqlErrors.REFUSED),
-            "CREATE INDEX CONCURRENTLY needs all nodes to run this release; upgrade them, or leave out CONCURRENTLY");
     private static final Failed DROPPED = new Failed(
             SqlErrors.TIMED_OUT,
             "the index was dropped before it was finished: by another client, or by the leader, whose log then says why");
@@ -87,9 +83,6 @@ final class IndexBuilds {
      * @throws ReplicaException.OutcomeUnknown if this node can't go on. The leader then finishes the build
      */
     Optional<StatementResult> run(RequestContext call, ParsedStatement statement) {
-        if (!commands.rules().allowsUpkeepBesideWrites()) {
-            return Optional.of(NEEDS_UPGRADE);
-        }
         Session session = call.session();
         String sql = SchemaText.withoutConcurrently(statement.text().sql()).orElseThrow();
         String name = Objects.requireNonNullElse(SqlHead.of(sql).table(), "");
@@ -222,7 +215,7 @@ final class IndexBuilds {
                         statement.text().sql())
                 .map(analyzer.schema().catalog()::find)
                 .filter(index -> UnfinishedIndex.of(index).isPresent());
-        if (unfinished.isEmpty() || !commands.rules().allowsUpkeepBesideWrites()) {
+        if (unfinished.isEmpty()) {
             return Optional.empty();
         }
         StatementResult result =

@@ -31,18 +31,14 @@ final class LeaderQueries {
 
     private final Semaphore running = new Semaphore(MAX_AT_ONCE, /* fair= */ true);
     private final TransactionClient client;
-    private final ClusterCommands commands;
 
-    LeaderQueries(TransactionClient client, ClusterCommands commands) {
+    LeaderQueries(TransactionClient client) {
         this.client = client;
-        this.commands = commands;
     }
 
     /** Several queries need one snapshot, and other reads describe this node's own file. */
     boolean canRun(Step step) {
-        return step.statements().size() == 1
-                && step.statements().get(0).kind() == SqlText.Kind.READ
-                && commands.rules().runsQueriesOfLaggingNodes();
+        return step.statements().size() == 1 && step.statements().get(0).kind() == SqlText.Kind.READ;
     }
 
     /**

@@ -6,7 +6,6 @@ import io.lightraft.sql.api.ResultSink;
 import io.lightraft.sql.apply.DamageCheck;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.Column;
-import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
@@ -17,8 +16,6 @@ import io.lightraft.sql.connection.PageCache;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.connection.StatementCache;
 import io.lightraft.sql.function.OverridingFunction;
-import io.lightraft.sql.function.PreviousSqliteFunctions;
-import io.lightraft.sql.table.InternalTables;
 import io.lightraft.sql.text.QueryCost;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.SqlText;
@@ -88,9 +85,6 @@ final class ReadConnection extends ProgressHandler {
     private final StatementWatch watch;
     private final PageCache cache;
 
-    /** Present while the file has the rules of an older SQLite, by whose functions its indexes are built. */
-    private final @Nullable PreviousSqliteFunctions previous;
-
     private @Nullable Session session;
     private Settings sessionSettings = Settings.NONE;
 
@@ -124,7 +118,6 @@ final class ReadConnection extends ProgressHandler {
             cache.applyTo(connection);
             sessionFunction("last_insert_rowid", Session::lastInsertRowid);
             sessionFunction("changes", Session::rowsAffected);
-            previous = needsPreviousFunctions(purpose) ? PreviousSqliteFunctions.onReader(connection) : null;
             queries = new QueryRunner(connection, statements, watch, limits);
         } catch (SQLException e) {
             watch.close();
@@ -133,25 +126,6 @@ final class ReadConnection extends ProgressHandler {
         }
         lease = new ReaderLease(watch);
         setHandler(connection, OPCODES, this);
-    }
-
-    private boolean needsPreviousFunctions(Purpose purpose) throws SQLException {
-        if (new Rules(machine.rules().inForce().getAsInt()).usesFunctionsOfSqlite355()) {
-            return false;
-        }
-        if (purpose == Purpose.INTEGRITY_CHECK) {
-            statements.execute("BEGIN"); // so that it checks the snapshot whose rules it has read
-        }
-        return seesPreviousRules();
-    }
-
-    private boolean seesPreviousRules() {
-        return !new Rules(InternalTables.version(SqliteConnections.jdbc(connection))).usesFunctionsOfSqlite355();
-    }
-
-    /** Whether new rules have replaced this reader's functions. Ask it after {@link #begin}. */
-    boolean isOutdated() {
-        return previous != null && !seesPreviousRules();
     }
 
     private void sessionFunction(String name, ToLongFunction<Session> value) throws SQLException {
@@ -422,7 +396,7 @@ final class ReadConnection extends ProgressHandler {
     }
 
     private void close() throws SQLException {
-        try (previous) {
+        try {
             connection.close();
             queries.close();
         } finally {

@@ -8,7 +8,6 @@ import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.apply.PendingWrites;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.apply.WrittenRows;
-import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.connection.ClusterLimits;
@@ -217,13 +216,7 @@ public final class ReaderPool implements FileUser, AutoCloseable {
         boolean isLent = false;
         try {
             reader = idleOrNew();
-            Settings settings = call.session().settings(limits().settings());
-            reader.begin(call.session(), settings, kind);
-            if (reader.isOutdated()) {
-                discard(reader);
-                reader = openReader();
-                reader.begin(call.session(), settings, kind);
-            }
+            reader.begin(call.session(), call.session().settings(limits().settings()), kind);
             reader.lease.start(call.work());
             isLent = true;
             return reader;

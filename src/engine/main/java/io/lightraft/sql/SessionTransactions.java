@@ -46,7 +46,6 @@ final class SessionTransactions {
             "too many savepoints for a user who may only read. RELEASE those that you no longer need";
 
     private final TransactionClient client;
-    private final ClusterCommands commands;
     private final TableDrops drops;
     private final ReadOnlyTransactions readOnly;
     private final LocalTransactions local;
@@ -55,7 +54,6 @@ final class SessionTransactions {
 
     SessionTransactions(
             TransactionClient client,
-            ClusterCommands commands,
             TableDrops drops,
             ReadOnlyTransactions readOnly,
             LocalTransactions local,
@@ -63,7 +61,6 @@ final class SessionTransactions {
             UnfinishedWork unfinished) {
         this.unfinished = unfinished;
         this.client = client;
-        this.commands = commands;
         this.drops = drops;
         this.readOnly = readOnly;
         this.local = local;
@@ -168,13 +165,6 @@ final class SessionTransactions {
             open.client.markNested();
         }
         if (control.isolation(session.isolation()) == Isolation.READ_COMMITTED) {
-            if (!commands.rules().hasRowLocks()) {
-                open.failure =
-                        TransactionWrites.NEEDS_UPGRADE.message(); // so that its statements don't run by themselves
-                open.failureCode = TransactionWrites.NEEDS_UPGRADE.code();
-                answers.failed(open.failureCode, open.failure);
-                return;
-            }
             open.client.lockRows(control.kind() == Kind.BEGIN_WITH_LEASE ? RowLocking.LEASED : RowLocking.ON);
         }
         if (control.kind() == Kind.BEGIN_CONCURRENT) {

@@ -38,7 +38,6 @@ final class Statistics {
     private final SqlEngine engine;
     private final Reads reads;
     private final ReaderPool readers;
-    private final ClusterCommands commands;
     private final StatisticsStore store;
     private final TableSizes sizes;
 
@@ -46,7 +45,6 @@ final class Statistics {
         this.engine = engine;
         this.reads = reads;
         this.readers = readers;
-        this.commands = commands;
         store = new StatisticsStore(reads, writes, readers, commands);
         sizes = new TableSizes(reads);
     }
@@ -103,9 +101,7 @@ final class Statistics {
         for (ParsedStatement statement : statements) {
             if (statement.editsStatistics()) {
                 session.setStatisticsChange(StatisticsChange.Simple.EDITED);
-            } else if (statement.analyzes()
-                    && session.statisticsChange() == StatisticsChange.Simple.NONE
-                    && commands.rules().allowsUpkeepBesideWrites()) {
+            } else if (statement.analyzes() && session.statisticsChange() == StatisticsChange.Simple.NONE) {
                 session.setStatisticsChange(
                         new StatisticsChange.Analyzed(store.read(call.options()).edits()));
             }
@@ -126,7 +122,7 @@ final class Statistics {
 
     /** Runs a client's ANALYZE without delaying writes. Returns empty if it is left to SQLite, as an ordinary write. */
     Optional<StatementResult> tryAnalyze(RequestContext call, ParsedStatement analyze) throws IOException {
-        if (!commands.rules().allowsUpkeepBesideWrites() || databaseBytes(call) <= MAX_BYTES_FOR_SQLITE) {
+        if (databaseBytes(call) <= MAX_BYTES_FOR_SQLITE) {
             return Optional.empty();
         }
         Session session = call.session();

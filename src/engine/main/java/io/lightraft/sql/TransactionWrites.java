@@ -40,10 +40,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class TransactionWrites {
 
-    static final Failed NEEDS_UPGRADE = new Failed(
-            ErrorCode.UPGRADE_PENDING.refine(SqlErrors.REFUSED),
-            "READ COMMITTED is not available while a node of the cluster runs an older release. Upgrade all nodes first");
-
     /** After this many attempts it takes the write lock, so that clients of other modes can't overtake it again. */
     private static final int ATTEMPTS_WITHOUT_LOCK = 2;
 
@@ -97,14 +93,11 @@ final class TransactionWrites {
             needsLocks |= statement.locks()
                     || (isReadCommitted && statement.text().head().countsRows());
         }
-        return needsLocks && (isReadCommitted || commands.rules().hasRowLocks());
+        return needsLocks;
     }
 
     /** Runs a write as a READ COMMITTED transaction. */
     WriteOutcome runWithRowLocks(RequestContext call, Step step, Command.Write entry) throws IOException {
-        if (!commands.rules().hasRowLocks()) {
-            return new WriteOutcome.Answered(List.of(NEEDS_UPGRADE));
-        }
         call.session().countLockingWrite();
         Command.Write write = withLockingClauses(entry, step);
         boolean needsOneState = call.session().isolation() == Isolation.SERIALIZABLE
@@ -132,7 +125,7 @@ final class TransactionWrites {
                 .filter(statement -> RedefinedTables.mayHaveAny(statement.text()))
                 .map(ParsedStatement::statement)
                 .toList();
-        if (definitions.isEmpty() || !commands.rules().hasSchemaLocks()) {
+        if (definitions.isEmpty()) {
             return action.run();
         }
         return retrying(call, attempts -> {
@@ -274,7 +267,7 @@ final class TransactionWrites {
     /** With a key the log decides, as the write may have found nothing to do because it was applied before. */
     private WriteOutcome withoutEffect(RequestContext call, Command.Write write, List<StatementResult> results) {
         IdempotencyKey key = write.key();
-        return key == null || !commands.rules().treatsHeavyFailuresAlike()
+        return key == null
                 ? new WriteOutcome.Answered(results)
                 : WriteOutcome.of(commands.propose(
                         new Command.FailedWrite(key, results),

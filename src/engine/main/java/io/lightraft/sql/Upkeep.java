@@ -40,7 +40,6 @@ public final class Upkeep {
 
     private final Replicator<?> replicator;
     private final ReaderPool readers;
-    private final ClusterCommands commands;
     private final IndexBuilds builds;
     private final AutomaticStatistics statistics;
     private volatile @Nullable ScheduledExecutorService thread;
@@ -50,15 +49,9 @@ public final class Upkeep {
 
     private Deadline statisticsDue = Deadline.in(MIN_STATISTICS_INTERVAL);
 
-    Upkeep(
-            Replicator<?> replicator,
-            ReaderPool readers,
-            ClusterCommands commands,
-            IndexBuilds builds,
-            AutomaticStatistics statistics) {
+    Upkeep(Replicator<?> replicator, ReaderPool readers, IndexBuilds builds, AutomaticStatistics statistics) {
         this.replicator = replicator;
         this.readers = readers;
-        this.commands = commands;
         this.builds = builds;
         this.statistics = statistics;
     }
@@ -73,7 +66,7 @@ public final class Upkeep {
 
     private void round() {
         try {
-            if (!replicator.isReadyLeader() || !commands.rules().allowsUpkeepBesideWrites()) {
+            if (!replicator.isReadyLeader()) {
                 return;
             }
             finishStalledBuilds();

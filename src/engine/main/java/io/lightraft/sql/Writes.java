@@ -120,9 +120,8 @@ final class Writes {
         }
         // Inserts keep the lock, and with it SQLite's order of rowids.
         boolean concurrent = step.key() == null && step.statements().stream().allMatch(Writes::updatesOrDeletes);
-        boolean isRehearsed = maySkipEntry
-                && commands.rules().hasSchemaLocks()
-                && Rehearsal.isPossibleFor(step.statements().get(0).text());
+        boolean isRehearsed =
+                maySkipEntry && Rehearsal.isPossibleFor(step.statements().get(0).text());
         return transactions.runHeavy(call, write, concurrent || isRehearsed);
     }
 

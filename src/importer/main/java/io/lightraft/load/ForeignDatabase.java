@@ -16,7 +16,6 @@ import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.function.DeterministicFunctions;
 import io.lightraft.sql.function.LongTextFunctions;
 import io.lightraft.sql.function.NodeFunctions;
-import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.table.StatisticsTables;
 import io.lightraft.sql.text.AsciiCase;
@@ -166,30 +165,16 @@ final class ForeignDatabase {
     /**
      * Opens the file with a node's settings. A file that SQLite can't open that way would keep all nodes from starting.
      */
-    private void openAsNodesDo() throws SQLException, IOException {
+    private void openAsNodesDo() throws SQLException {
         try (WriteConnection writer = new WriteConnection(file, limits)) {
             addFunctions(writer.connection());
             makeCancellable(writer.connection());
             new NodeFunctions(writer.connection()); // registers them with the connection
             writer.settings().use(Settings.NONE);
-            notes.addAll(SchemaReview.of(writer.jdbc(), parseSchema(writer)));
-            if (!rules.allowsLikeInSchema()) {
-                // Older releases run this pragma, after which SQLite refuses LIKE in a definition.
-                writer.execute("PRAGMA case_sensitive_like = 0");
-                parseSchema(writer);
-            }
-        } catch (SQLException e) {
-            if (!rules.allowsLikeInSchema() && SqlErrors.message(e).contains("non-deterministic")) {
-                throw new IOException("its schema has LIKE in an index or a generated column, and a node of the cluster"
-                        + " runs an older release that does not support that. Upgrade all nodes first");
-            }
-            throw e;
+            // SQLite parses all definitions again, and fails if it doesn't accept one with these settings.
+            writer.execute("PRAGMA writable_schema = RESET");
+            notes.addAll(SchemaReview.of(
+                    writer.jdbc(), SchemaReader.of(writer.connection()).objects()));
         }
-    }
-
-    /** Makes SQLite parse all definitions again, and fail if it doesn't accept one with the current settings. */
-    private static List<SchemaObject> parseSchema(WriteConnection writer) throws SQLException {
-        writer.execute("PRAGMA writable_schema = RESET");
-        return SchemaReader.of(writer.connection()).objects();
     }
 }

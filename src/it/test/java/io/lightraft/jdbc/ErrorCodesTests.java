@@ -15,7 +15,6 @@ import io.lightraft.jdbc.hrana.SingleNodeStream;
 import io.lightraft.jdbc.hrana.Step;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.server.access.Login;
-import io.lightraft.sql.text.FeedPragma;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -143,7 +142,6 @@ class ErrorCodesTests {
 
     @Test
     void errorsThatNeedAnAilingClusterKeepTheirPhrasesToo() {
-        assertThat(FeedPragma.NEEDS_UPGRADE).contains("needs version 5 of the rules");
         assertThat(ReplicaException.OutcomeUnknown.withKey()).hasMessageStartingWith("outcome unknown");
         assertThat(new ReplicaException.StaleRead()).hasMessage("stale read");
     }

@@ -4,14 +4,11 @@ import io.lightraft.jdbc.metadata.SchemaNames;
 import io.lightraft.jdbc.value.CompatibilityMode;
 import io.lightraft.jdbc.value.TimeZoneSource;
 import io.lightraft.jdbc.value.TypeMode;
-import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.SQLTransientException;
-import java.sql.Statement;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -19,22 +16,15 @@ import org.hibernate.JDBCException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the generated SQL depends on, of the URL and of the cluster.
+ * What the generated SQL depends on, of the URL and of other persistence units.
  *
  * @param zone the zone in which the driver writes instants
  * @param millis whether it writes them as numbers instead
- * @param unicodeCase whether all nodes have {@code unicode_lower} and {@code unicode_upper}
  * @param schemaNames those that other persistence units use for the cluster
  *
  */
 record ConnectionTraits(
-        ZoneId zone,
-        boolean millis,
-        boolean unicodeCase,
-        SchemaNames schemaNames,
-        TypeMode types,
-        LockScope locks,
-        CompatibilityMode mode) {
+        ZoneId zone, boolean millis, SchemaNames schemaNames, TypeMode types, LockScope locks, CompatibilityMode mode) {
     boolean isPostgresql() {
         return mode.isPostgresql();
     }
@@ -45,7 +35,6 @@ record ConnectionTraits(
             return new ConnectionTraits(
                     ZoneOffset.UTC,
                     false,
-                    true,
                     new SchemaNames(),
                     TypeMode.SQLITE,
                     LockScope.DATABASE,
@@ -59,7 +48,6 @@ record ConnectionTraits(
             return new ConnectionTraits(
                     zone,
                     writesMillis(connection),
-                    hasUnicodeCase(connection),
                     unwrap(connection, SchemaNames.class, new SchemaNames()),
                     unwrap(connection, TypeMode.class, TypeMode.SQLITE),
                     metadata.getDefaultTransactionIsolation() == Connection.TRANSACTION_READ_COMMITTED
@@ -80,30 +68,6 @@ record ConnectionTraits(
             query.setObject(1, Instant.EPOCH);
             try (ResultSet row = query.executeQuery()) {
                 return row.next() && row.getBoolean(1);
-            }
-        }
-    }
-
-    /** Asks within a transaction, because a plain read gets the functions of one node, not those that all have. */
-    private static boolean hasUnicodeCase(Connection connection) throws SQLException {
-        boolean autoCommit = connection.getAutoCommit();
-        connection.setAutoCommit(false);
-        try (Statement query = connection.createStatement()) {
-            return query.execute("select unicode_lower('')");
-        } catch (SQLTransientException e) {
-            throw e; // a timeout or a lost node says nothing about the functions
-        } catch (SQLException e) {
-            System.getLogger(LightraftDialect.class.getName())
-                    .log(
-                            Level.WARNING,
-                            "lower(), upper() and IgnoreCase handle only ASCII letters ({0}). Restart the application"
-                                    + " once all Lightraft nodes are upgraded.",
-                            e.getMessage());
-            return false;
-        } finally {
-            if (autoCommit && !connection.isClosed()) { // a pool closes it after a connection error
-                connection.rollback();
-                connection.setAutoCommit(true);
             }
         }
     }

@@ -170,7 +170,7 @@ public class LightraftDialect extends LockingDialect {
     @Override
     public void initializeFunctionRegistry(FunctionContributions contributions) {
         super.initializeFunctionRegistry(contributions);
-        SqliteFunctions.register(contributions, traits);
+        SqliteFunctions.register(contributions);
         DateTimeTypes.bindOffsetTimesLikeAttributes(
                 contributions.getTypeConfiguration(), contributions.getServiceRegistry());
     }
@@ -202,7 +202,7 @@ public class LightraftDialect extends LockingDialect {
 
     @Override
     public String getLowercaseFunction() {
-        return traits.unicodeCase() ? "unicode_lower" : "lower";
+        return "unicode_lower";
     }
 
     @Override

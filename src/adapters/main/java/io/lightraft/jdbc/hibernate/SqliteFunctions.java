@@ -26,18 +26,16 @@ final class SqliteFunctions {
         common = new CommonFunctionFactory(contributions);
     }
 
-    static void register(FunctionContributions contributions, ConnectionTraits traits) {
+    static void register(FunctionContributions contributions) {
         SqliteFunctions functions = new SqliteFunctions(contributions);
         functions.texts();
         functions.numbers();
         functions.aggregates();
-        if (traits.unicodeCase()) {
-            functions.define("lower", String.class, "unicode_lower(?1)", STRING);
-            functions.define("upper", String.class, "unicode_upper(?1)", STRING);
-        }
     }
 
     private void texts() {
+        define("lower", String.class, "unicode_lower(?1)", STRING);
+        define("upper", String.class, "unicode_upper(?1)", STRING);
         common.concat_pipeOperator();
         common.characterLength_length(SqlAstNodeRenderingMode.DEFAULT);
         common.substr();

@@ -26,7 +26,7 @@ final class ChangeListeners implements SmartLifecycle, DisposableBean {
     /** Below the web server's phases. Migrations run earlier still, while beans are created. */
     private static final int PHASE = DEFAULT_PHASE - 8192;
 
-    /** How long the start waits for an election, or for the leader to bring new rules into force. */
+    /** How long the start waits for an election. */
     private static final Duration START_TIMEOUT = Duration.ofSeconds(10);
 
     private static final long RETRY_PAUSE_MILLIS = 200;
@@ -72,7 +72,7 @@ final class ChangeListeners implements SmartLifecycle, DisposableBean {
                 return new ListenerLoop(target, Objects.requireNonNull(feedOf(source)));
             } catch (SQLException e) {
                 String reason = String.valueOf(e.getMessage()).replaceFirst("\\.$", "");
-                boolean mayPass = e instanceof SQLTransientException || ErrorCause.UPGRADE_PENDING.explains(e);
+                boolean mayPass = e instanceof SQLTransientException;
                 boolean timedOut = System.nanoTime() - start > START_TIMEOUT.toNanos();
                 if (!mayPass || timedOut || !pause()) {
                     throw (IllegalStateException)
@@ -83,10 +83,6 @@ final class ChangeListeners implements SmartLifecycle, DisposableBean {
     }
 
     private static String advice(SQLException e) {
-        if (ErrorCause.UPGRADE_PENDING.explains(e)) {
-            return ". Upgrade all nodes before you deploy listeners. With the starter, new rules then wait for"
-                    + " lightraft.upgrade-after, a week by default; lightraft.upgrade-after=0 ends the wait";
-        }
         if (ErrorCause.READ_ONLY_USER.explains(e)) {
             return ". Watching a table or using a consumer name requires the role write. A listener without a"
                     + " consumer name needs only the role read, if another user has run PRAGMA watch for its tables";

@@ -2,14 +2,12 @@ package io.lightraft.sql.plan;
 
 import io.lightraft.common.StrictUtf8;
 import io.lightraft.node.api.ReplicaException;
-import io.lightraft.sql.command.ErrorCode;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.Parameters;
-import io.lightraft.sql.text.FeedPragma;
 import io.lightraft.sql.text.LockingClause;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.SqlText.Kind;
@@ -60,14 +58,11 @@ public record ParsedStatement(Statement statement, SqlText text) {
 
     /**
      * Returns this statement, or a refused copy if its text or a value is too long. SQLite would refuse it too, but
-     * only after it was sent. Also refuses the change feed's pragmas while SQLite would get them, and ignore them.
+     * only after it was sent.
      *
      * @throws ReplicaException.Rejected if the text or a value can't be stored as UTF-8
      */
     public ParsedStatement within(ClusterLimits limits) {
-        if (!limits.hasChangeFeed() && usesChangeFeed()) {
-            return refused(ErrorCode.UPGRADE_PENDING.refine(SqlErrors.REFUSED), FeedPragma.NEEDS_UPGRADE);
-        }
         int maxBytes = limits.maxStatementBytes();
         boolean isTooLong = isLongerThan(maxBytes);
         int longestValue = longestValue(); // before any refusal, as an invalid value rejects the whole request
@@ -91,10 +86,6 @@ public record ParsedStatement(Statement statement, SqlText text) {
         return longestValue > limits.maxValueBytes()
                 ? refused("string or blob too big: more than " + limits.maxValueBytes() + " bytes (valueBytes)")
                 : this;
-    }
-
-    private boolean usesChangeFeed() {
-        return FeedPragma.of(text.head()) != null || text.sql().equals(FeedPragma.WATCHED);
     }
 
     /** Encodes the text only if its number of chars doesn't decide. */

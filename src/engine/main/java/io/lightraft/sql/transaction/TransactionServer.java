@@ -9,8 +9,6 @@ import io.lightraft.node.api.PeerCalls;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.Replicator;
 import io.lightraft.sql.apply.SqliteStateMachine;
-import io.lightraft.sql.command.CommandCodec;
-import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.FileUser;
 import io.lightraft.sql.connection.WorkMeter;
@@ -212,8 +210,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
                         stats.fallbacks(),
                         machine.file(),
                         limits.recordedBytes(),
-                        replicator::isLowOnDisk,
-                        () -> new Rules(machine.rules().inForce().getAsInt()).hasWriteSets()),
+                        replicator::isLowOnDisk),
                 stats,
                 time,
                 appenders,
@@ -501,12 +498,9 @@ public final class TransactionServer implements FileUser, AutoCloseable {
             return Optional.of(known);
         }
         Ending closedFor = connections.closedFor();
-        if (closedFor != null || machine.rules().inForce().getAsInt() < CommandCodec.TRANSACTION_FORMAT) {
+        if (closedFor != null) {
             slot.free();
-            throw new ReplicaException.Busy(
-                    closedFor != null
-                            ? closedFor.message()
-                            : "a node of the cluster runs an older release; upgrade all nodes");
+            throw new ReplicaException.Busy(closedFor.message());
         }
         synchronized (admitted) {
             if (drain.filter(handover -> handover.holds(request.options())).isPresent()

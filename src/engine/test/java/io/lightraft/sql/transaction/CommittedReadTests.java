@@ -71,8 +71,7 @@ class CommittedReadTests {
                         leader.server.stats().fallbacks(),
                         leader.machine.file(),
                         Long.MAX_VALUE,
-                        () -> false,
-                        () -> true));
+                        () -> false));
         TransactionConnection writer = connections.beginWriting(record.session(), /* withHooks= */ false);
         new Replayer(record, writer).replayOnCommitted();
         Attempt.Request write = new Attempt.Request(

@@ -8,7 +8,6 @@ import io.lightraft.sql.SqlSession;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.api.SqlFailure;
 import io.lightraft.sql.command.Command;
-import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.StatementResult;
@@ -78,12 +77,12 @@ public final class Importer {
     public ImportResult run(Path upload) throws IOException {
         Path packed = node.directory().resolve("import-" + UUID.randomUUID());
         try (SqlSession sql = new SqlSession(node.database(), reading)) {
-            Rules rules = rulesForImport();
+            CatchUp.await(node.database(), reading); // this node now knows the cluster's limits
             ClusterLimits limits = node.machine().limits();
             long bytes = pack(upload, packed, sql, limits);
             plan.notes().addAll(node.diskSpace().check(node.directory(), COPIES_ON_DISK * bytes, Files.size(packed)));
             if (!options.dryRun) {
-                commit(packed, bytes, options.settings(limits.settings()), rules);
+                commit(packed, bytes, options.settings(limits.settings()));
             }
             return plan.result(options.dryRun);
         } catch (ImportException | SqlFailure e) {
@@ -92,17 +91,6 @@ public final class Importer {
         } finally {
             Loads.discard(packed);
         }
-    }
-
-    /** Returns the cluster's rules, unless they are too old for an import. */
-    private Rules rulesForImport() {
-        CatchUp.await(node.database(), reading); // this node now knows the cluster's rules and limits
-        Rules rules = new Rules(node.machine().rules().inForce().getAsInt());
-        if (!rules.allowsImports()) {
-            throw new ImportException("a node of the cluster runs an older release that does not support imports."
-                    + " Upgrade all nodes, then retry");
-        }
-        return rules;
     }
 
     /** Writes the upload's rows to the packed file, and returns that file's length when it is unpacked. */
@@ -114,13 +102,13 @@ public final class Importer {
         }
     }
 
-    private void commit(Path packed, long bytes, Settings settings, Rules rules) throws IOException {
+    private void commit(Path packed, long bytes, Settings settings) throws IOException {
         Settings deferred = settings.with(Setting.DEFER_FOREIGN_KEYS, true); // a row may refer to a later one
         try (InputStream outgoing = new Outgoing(packed, Files.size(packed))) {
             Command.Import command = new Command.Import(deferred, bytes, plan.steps(), () -> outgoing);
             List<StatementResult> results = node.database().commands().importRows(command, reading.timeout());
             plan.checkResults(results);
-            if (rules.countsImportedRows() && results.get(0) instanceof StatementResult.Changed inserted) {
+            if (results.get(0) instanceof StatementResult.Changed inserted) {
                 plan.correctRowCount(inserted.rowsAffected());
             }
         }

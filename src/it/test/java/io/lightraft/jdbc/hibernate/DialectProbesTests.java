@@ -1,12 +1,10 @@
 package io.lightraft.jdbc.hibernate;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lightraft.jdbc.OneNode;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.SQLTransientException;
 import java.sql.Statement;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -19,21 +17,6 @@ class DialectProbesTests {
     @AfterEach
     void stop() {
         node.close();
-    }
-
-    @Test
-    void aTimeoutIsNotTakenForMissingFunctions() throws SQLException {
-        try (Connection holder = node.connect();
-                Statement lock = holder.createStatement();
-                Connection starting = node.connect("?begin=immediate")) {
-            assertThat(ConnectionTraits.of(starting.getMetaData()).unicodeCase())
-                    .isTrue();
-            lock.execute("BEGIN IMMEDIATE");
-            starting.setNetworkTimeout(Runnable::run, 300);
-
-            assertThatThrownBy(() -> ConnectionTraits.of(starting.getMetaData()))
-                    .hasCauseInstanceOf(SQLTransientException.class);
-        }
     }
 
     @Test

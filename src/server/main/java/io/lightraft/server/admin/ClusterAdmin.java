@@ -16,6 +16,7 @@ import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.api.SqlFailure;
 import io.lightraft.sql.apply.RefusedStatements;
 import io.lightraft.sql.apply.SqliteStateMachine;
+import io.lightraft.sql.command.ErrorCode;
 import io.lightraft.sql.feed.read.FeedReport;
 import io.lightraft.sql.transaction.TransactionDrain;
 import io.lightraft.sql.transaction.TransactionServer;
@@ -128,16 +129,14 @@ public final class ClusterAdmin {
                 removeUnlessMoved(found, timeout);
                 return found;
             } catch (SqlFailure e) {
-                // Under older rules the failure has no code for its cause, so check whether the consumer has moved.
-                FeedReport.Consumer now = consumer(name, timeout);
-                if (now != null && now.position().equals(found.position())) {
+                if (ErrorCode.causeOf(e.code()) != ErrorCode.POSITION_MOVED) {
                     throw new ReplicaException.Rejected(String.valueOf(e.getMessage()));
                 }
-                if (now != null && deadline.hasPassed()) {
+                found = consumer(name, timeout);
+                if (found != null && deadline.hasPassed()) {
                     throw new ReplicaException.Rejected(
                             "the consumer can't be removed while it is processing changes. Stop it, then retry.");
                 }
-                found = now;
             }
         }
         return null;

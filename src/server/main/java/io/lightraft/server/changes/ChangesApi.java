@@ -88,7 +88,7 @@ public final class ChangesApi {
             answer(request, client, out);
         } catch (FeedException e) {
             int status = switch (e.reason()) {
-                case INVALID, UPGRADE_PENDING -> HttpServletResponse.SC_BAD_REQUEST;
+                case INVALID -> HttpServletResponse.SC_BAD_REQUEST;
                 case GONE -> HttpServletResponse.SC_GONE;
                 case FORBIDDEN -> HttpServletResponse.SC_FORBIDDEN;
                 case CANCELLED -> HttpServletResponse.SC_SERVICE_UNAVAILABLE;

@@ -196,7 +196,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
      * when the entry is applied. Thread-safe.
      */
     public boolean allowsGroupCommit() {
-        return new Rules(database.rulesVersion()).allowsGroupCommit() && !database.hasDeferredKeys();
+        return !database.hasDeferredKeys();
     }
 
     /** Sets who is told of each row that an entry writes to these tables; see {@code WriteConnection.onRowWritten}. */

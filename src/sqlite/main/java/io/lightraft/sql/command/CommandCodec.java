@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class CommandCodec {
 
     /** The format version in which transactions are written, unless a statement has more than its moment. */
-    public static final int TRANSACTION_FORMAT = 2;
+    private static final int TRANSACTION_FORMAT = 2;
 
     // The flags with which a write or a transaction begins.
     private static final int ATOMIC = 1;

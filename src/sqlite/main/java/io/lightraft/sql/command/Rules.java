@@ -27,10 +27,6 @@ public record Rules(int version) {
         return areAtLeast(2);
     }
 
-    public boolean allowsLikeInSchema() {
-        return areAtLeast(4);
-    }
-
     /** Whether definitions are checked before and after they run, for example for names of shadow tables. */
     public boolean checksSchemaChanges() {
         return areAtLeast(4);
@@ -128,11 +124,6 @@ public record Rules(int version) {
         return areAtLeast(5);
     }
 
-    /** Whether there is {@link Command.Import}. */
-    public boolean allowsImports() {
-        return areAtLeast(5);
-    }
-
     /** Whether the members' releases of SQLite are recorded, so that indexes are rebuilt when they change. */
     public boolean recordsEngines() {
         return areAtLeast(5);
@@ -224,38 +215,13 @@ public record Rules(int version) {
         return areAtLeast(8);
     }
 
-    /** Whether every node can lead READ COMMITTED transactions. Their entries are like any others. */
-    public boolean hasRowLocks() {
-        return areAtLeast(7);
-    }
-
-    /** Whether every node can lock tables for DDL outside of transactions. Its entries are like any others. */
-    public boolean hasSchemaLocks() {
-        return areAtLeast(8);
-    }
-
-    /** Whether every node, as the leader, makes sure that a lagging node's logins and views are current. */
-    public boolean runsQueriesOfLaggingNodes() {
-        return areAtLeast(8);
-    }
-
     /** Whether a statement fails that the driver has rewritten for other definitions of its tables. */
     public boolean checksAssumedSchema() {
         return areAtLeast(8);
     }
 
-    /** Whether there are {@link Command.BuildIndex}, {@link Command.SetStatistics} and {@link Command.Prebuild}. */
-    public boolean allowsUpkeepBesideWrites() {
-        return areAtLeast(8);
-    }
-
     /** Whether a DROP COLUMN is not checked after it has run, as an earlier release may have committed it by then. */
     public boolean dropsColumnsInAutoCommitMode() {
-        return areAtLeast(8);
-    }
-
-    /** Whether a recorded statement may have a {@link SchemaOverlay}. */
-    public boolean allowsSchemaOverlays() {
         return areAtLeast(8);
     }
 

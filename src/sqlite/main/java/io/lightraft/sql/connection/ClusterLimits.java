@@ -4,7 +4,6 @@ import io.lightraft.node.api.LeaseMode;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.Settings.Setting;
-import io.lightraft.sql.text.FeedPragma;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -93,7 +92,7 @@ public record ClusterLimits(
                 null);
     }
 
-    public boolean hasChangeFeed() {
+    private boolean hasChangeFeed() {
         return changeBytes > 0;
     }
 
@@ -182,13 +181,6 @@ public record ClusterLimits(
             throw new ReplicaException.Rejected("unknown setting \"" + name
                     + "\". Nothing was changed; valid settings are "
                     + String.join(", ", settingsByName().keySet()) + ".");
-        }
-        if (name.equals(LeaseMode.SETTING) && readLeases == null) {
-            throw new ReplicaException.Rejected(
-                    name + " can't be set until version 8 of the rules is in force. Upgrade all nodes, then retry.");
-        }
-        if (!settingsByName().containsKey(name)) {
-            throw new ReplicaException.Rejected(name + " can't be set: " + FeedPragma.NEEDS_UPGRADE + ".");
         }
         if (value < range[0] || value > range[1]) {
             throw new ReplicaException.Rejected(

@@ -64,11 +64,6 @@ public final class StoredChanges {
         this.connection = connection;
     }
 
-    /** Whether the database has a feed, which came with version 5 of the rules. The other methods need one. */
-    public boolean exists() throws SQLException {
-        return SchemaReader.of(connection).contains("_lightraft_feed");
-    }
-
     /** Returns the watched names, sorted. A name stays watched while its table doesn't exist. */
     public List<String> watched() throws SQLException {
         return Queries.list(connection, FeedPragma.WATCHED, row -> row.getString(1));

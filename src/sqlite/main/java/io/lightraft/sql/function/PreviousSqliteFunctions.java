@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConnection;
 
 /**
- * Functions that behave as in SQLite 3.54, where 3.55 behaves differently. They are used as long as nodes of the
- * previous release, which has 3.54, may apply the same entries.
+ * Functions that behave as in SQLite 3.54, where 3.55 behaves differently. Entries from before version 4 of
+ * the rules use them.
  */
-public final class PreviousSqliteFunctions implements AutoCloseable {
+final class PreviousSqliteFunctions {
 
     private final BuiltInFunctions builtIn;
 
@@ -18,17 +18,12 @@ public final class PreviousSqliteFunctions implements AutoCloseable {
         this.builtIn = builtIn;
     }
 
-    /** Installs the functions on a reader, so that it finds what they have put into indexes. Close them after it. */
-    public static PreviousSqliteFunctions onReader(SQLiteConnection reader) throws SQLException {
-        return define(reader, new BuiltInFunctions());
-    }
-
     /**
      * Installs the functions.
      *
      * @param builtIn the functions of SQLite 3.55; the caller closes them
      */
-    static PreviousSqliteFunctions define(SQLiteConnection connection, BuiltInFunctions builtIn) throws SQLException {
+    static void define(SQLiteConnection connection, BuiltInFunctions builtIn) throws SQLException {
         PreviousSqliteFunctions functions = new PreviousSqliteFunctions(builtIn);
         for (String name : List.of("cot", "coth")) {
             OverridingFunction.define(connection, name, 1, 0, given -> functions.quotient(name, given));
@@ -45,7 +40,6 @@ public final class PreviousSqliteFunctions implements AutoCloseable {
                         given -> functions.substring(name, given));
             }
         }
-        return functions;
     }
 
     /** cot() and coth(): in 3.54 they are infinite at zero, in 3.55 they are NULL. */
@@ -71,10 +65,5 @@ public final class PreviousSqliteFunctions implements AutoCloseable {
     /** substr(): in 3.54 it returns NULL for an empty blob. */
     private @Nullable Object substring(String name, OverridingFunction.Arguments given) throws SQLException {
         return given.get(0) instanceof byte[] blob && blob.length == 0 ? null : builtIn.call(name, given.all());
-    }
-
-    @Override
-    public void close() throws SQLException {
-        builtIn.close();
     }
 }

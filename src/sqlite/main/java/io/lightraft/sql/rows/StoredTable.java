@@ -50,9 +50,7 @@ public final class StoredTable {
     private final TableDefinition definition;
     private final Optional<FullTextTable> fullText;
     private final boolean hasAutoincrement;
-    private final boolean hasTriggers;
     private final boolean isSequence;
-    private final BitSet generated = new BitSet();
     private final List<String> terms = new ArrayList<>();
     private final List<String> collations = new ArrayList<>();
     private final List<String> columns;
@@ -95,16 +93,11 @@ public final class StoredTable {
             throws SQLException {
         name = table.name();
         id = source.rootPage();
-        List<String> definitions = definitionsOf(table, catalog);
-        checksum = checksumOf(definitions);
-        hasTriggers = definitions.size() > 1;
+        checksum = checksumOf(definitionsOf(table, catalog));
         this.definition = definition;
         this.fullText = fullText;
         hasAutoincrement = definition.hasAutoincrement();
         addKey();
-        definition.columns().stream()
-                .filter(column -> column.kind() != TableColumn.Kind.VIRTUAL)
-                .forEach(column -> generated.set(positionOf(Token.quoted(column.name())), column.generated()));
         columns = fullText.map(FullTextTable::columns).orElse(List.copyOf(terms));
         isSequence = columns.containsAll(OF_SEQUENCE);
         primaryKey = positionsOf(
@@ -202,7 +195,7 @@ public final class StoredTable {
     }
 
     /** Returns the condition that a column equals a value, as the term of the key at that position compares them. */
-    public String hasKeyTerm(String column, int position, String value) {
+    private String hasKeyTerm(String column, int position, String value) {
         return definition.hasRowid()
                 ? column + " = " + value
                 : column + " = (" + value + ") COLLATE " + Token.quoted(collations.get(position));
@@ -250,16 +243,8 @@ public final class StoredTable {
         return hasAutoincrement;
     }
 
-    public boolean hasTriggers() {
-        return hasTriggers;
-    }
-
     public boolean isSequence() {
         return isSequence;
-    }
-
-    public boolean isGenerated(int column) {
-        return generated.get(column);
     }
 
     public int keyLength() {

@@ -14,10 +14,6 @@ public enum FeedPragma {
     /** The query that replaces PRAGMA watch without a value. */
     public static final String WATCHED = "SELECT name FROM main._lightraft_watched ORDER BY name";
 
-    public static final String NEEDS_UPGRADE =
-            "the change feed needs version 5 of the rules, which the cluster activates once all nodes are"
-                    + " upgraded; finish the upgrade";
-
     public static final String IN_TRANSACTION =
             "PRAGMA watch and unwatch can't run inside a transaction; send the statement by itself";
 

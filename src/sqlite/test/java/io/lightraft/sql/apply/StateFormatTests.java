@@ -401,7 +401,7 @@ class StateFormatTests {
             machine.bootstrap(new StateMachine.AppliedPosition(1, 1, ConfState.ofVoters(List.of(1L, 2L))));
             Log log = new Log(1);
             machine.apply(List.of(log.entry(new Command.RaiseRules(7))));
-            assertThatThrownBy(() -> machine.limits().check("readLeases", 1)).hasMessageContaining("Upgrade all nodes");
+            assertThat(machine.limits().readLeases()).isNull();
 
             machine.apply(List.of(log.entry(new Command.RaiseRules(8)), log.entry(toLeader)));
         }
@@ -418,7 +418,6 @@ class StateFormatTests {
             machine.apply(List.of(new Log(1).entry(new Command.RaiseRules(4))));
 
             assertThat(machine.rules().inForce().getAsInt()).isEqualTo(4);
-            assertThat(machine.allowsGroupCommit()).isFalse();
         }
     }
 
@@ -430,7 +429,6 @@ class StateFormatTests {
             machine.apply(List.of(log.entry(new Command.RaiseRules(5))));
 
             assertThat(machine.rules().inForce().getAsInt()).isEqualTo(5);
-            assertThat(machine.allowsGroupCommit()).isTrue();
             assertThat(tables(machine)).containsEntry("_lightraft_feed", fifth.text("_lightraft_feed"));
 
             machine.apply(List.of(log.entry(new Command.RaiseRules(6))));

@@ -10,8 +10,6 @@ public final class FeedException extends RuntimeException {
         INVALID,
         /** The position was trimmed, or belongs to another history. */
         GONE,
-        /** The rules in force have no change feed. */
-        UPGRADE_PENDING,
         FORBIDDEN,
         CANCELLED
     }
@@ -32,7 +30,6 @@ public final class FeedException extends RuntimeException {
         return switch (reason) {
             case INVALID -> SqlErrors.ERROR;
             case GONE -> ErrorCode.POSITION_UNAVAILABLE.refine(SqlErrors.ERROR);
-            case UPGRADE_PENDING -> ErrorCode.UPGRADE_PENDING.refine(SqlErrors.ERROR);
             case FORBIDDEN -> ErrorCode.READ_ONLY_USER.refine(SqlErrors.READONLY);
             case CANCELLED -> SqlErrors.INTERRUPT;
         };

@@ -9,7 +9,6 @@ import io.lightraft.sql.feed.read.FeedEvent.TableChange;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.text.AsciiCase;
-import io.lightraft.sql.text.FeedPragma;
 import io.lightraft.sql.text.Token;
 import java.io.IOException;
 import java.sql.Connection;
@@ -129,9 +128,6 @@ final class FeedPages {
      */
     static List<String> requireWatched(Connection connection, List<String> asked) throws SQLException {
         StoredChanges changes = new StoredChanges(connection);
-        if (!changes.exists()) {
-            throw new FeedException(FeedException.Reason.UPGRADE_PENDING, FeedPragma.NEEDS_UPGRADE);
-        }
         List<String> watched = asked.isEmpty() ? List.of() : changes.watched();
         Set<String> found = new TreeSet<>();
         for (String given : asked) {

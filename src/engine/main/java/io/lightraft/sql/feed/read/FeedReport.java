@@ -30,9 +30,6 @@ public record FeedReport(
 
     static FeedReport read(Connection connection, long nowMillis) throws SQLException {
         StoredChanges changes = new StoredChanges(connection);
-        if (!changes.exists()) {
-            return new FeedReport(List.of(), Position.START.toString(), Position.START.toString(), 0, 0, List.of());
-        }
         Position oldest = changes.oldest();
         Position newest = changes.newest();
         List<Consumer> consumers = new ArrayList<>();

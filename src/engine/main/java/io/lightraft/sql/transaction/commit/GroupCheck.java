@@ -10,8 +10,6 @@ import io.lightraft.sql.transaction.connection.WorkLimit;
 import io.lightraft.sql.transaction.outcome.ConflictException;
 import io.lightraft.sql.transaction.outcome.EndReason;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
-import io.lightraft.sql.transaction.replay.LogEntry;
-import io.lightraft.sql.transaction.replay.OldRules;
 import io.lightraft.sql.transaction.replay.ReplayBudget;
 import io.lightraft.sql.transaction.replay.Replayer;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
@@ -44,11 +42,11 @@ public final class GroupCheck {
      *
      * @param base the {@code last_sql_index} before the group, or one that {@link Command.Transaction#fitsAnyState}
      */
-    record Passed(GroupCommit.Member member, TransactionRecord record, LogEntry entry, long base) {
+    record Passed(GroupCommit.Member member, TransactionRecord record, long base) {
 
         byte[] command(long ownBase) {
             try {
-                return entry.encode(member.key(), ownBase).readAllBytes();
+                return record.entry(member.key(), ownBase).readAllBytes();
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -60,7 +58,7 @@ public final class GroupCheck {
     private final TransactionStats stats;
     private final long base;
 
-    /** Under older rules, or if the schema has keys that only the apply worker's COMMIT checks. */
+    /** Whether the schema has keys that only the apply worker's COMMIT checks. */
     private final boolean oneByOne;
 
     private final WorkLimit limit;
@@ -111,7 +109,7 @@ public final class GroupCheck {
             GroupCommit.Member member = candidates.removeFirst();
             try {
                 TransactionRecord record = member.transaction().record();
-                pass(new Passed(member, record, record.entry(), record.baseWithoutReplay()));
+                pass(new Passed(member, record, record.baseWithoutReplay()));
             } catch (TransactionEndedException e) {
                 member.outcome().completeExceptionally(e);
             }
@@ -205,8 +203,7 @@ public final class GroupCheck {
             shared.execute(RELEASE);
             taken.forEach(row -> reservations.written(row.getKey(), row.getValue()));
         }
-        LogEntry entry = record.needsOldForm() ? new OldRules(shared).ofWriteSet(record, member.key()) : record.entry();
-        pass(new Passed(member, record, entry, base));
+        pass(new Passed(member, record, base));
         return true;
     }
 

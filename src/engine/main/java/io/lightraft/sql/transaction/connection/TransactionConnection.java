@@ -368,10 +368,6 @@ public final class TransactionConnection {
         return writer.cache().row(query, parameters);
     }
 
-    public Rules rules() {
-        return rules;
-    }
-
     /** See {@link CommandExecutor#counts}. */
     public Counts counts() throws SQLException {
         return executor.counts();

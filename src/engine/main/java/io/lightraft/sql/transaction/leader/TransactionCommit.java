@@ -13,7 +13,6 @@ import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.command.TimedResults;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.transaction.commit.GroupCommit;
-import io.lightraft.sql.transaction.connection.TransactionConnection;
 import io.lightraft.sql.transaction.leader.TransactionState.Exclusive;
 import io.lightraft.sql.transaction.outcome.Conflict;
 import io.lightraft.sql.transaction.outcome.ConflictException;
@@ -24,10 +23,6 @@ import io.lightraft.sql.transaction.protocol.RequestDeadline;
 import io.lightraft.sql.transaction.protocol.TransactionReply;
 import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
-import io.lightraft.sql.transaction.replay.LogEntry;
-import io.lightraft.sql.transaction.replay.OldRules;
-import io.lightraft.sql.transaction.replay.RecordState;
-import io.lightraft.sql.transaction.replay.Replayer;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.statement.GeneratedRowids;
 import java.io.InputStream;
@@ -36,7 +31,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -78,9 +72,7 @@ public final class TransactionCommit {
      */
     public void start(RequestDeadline deadline, Duration work, long ranNanos) {
         try {
-            uncharged = transaction.record().needsOldForm()
-                    ? Map.of()
-                    : transaction.record().steps().texts();
+            uncharged = transaction.record().steps().texts();
             if (transaction.record().state().hasAllItsLocks()) {
                 leader.records().lockless().leaveOut(key, outcome);
             }
@@ -142,34 +134,18 @@ public final class TransactionCommit {
     private void startWithLock(WriteLock<List<StatementResult>> lock, Duration work)
             throws SQLException, TransactionLost, TransactionEndedException {
         TransactionRecord record = transaction.record();
-        Optional<LogEntry> entry = transaction.onOwnConnection(connection -> {
+        transaction.onOwnConnection(connection -> {
             new GeneratedRowids(record, connection).reserveUntilApplied();
-            return record.needsOldForm() ? oldFormOf(record, connection) : Optional.of(record.entry());
+            return true;
         });
-        if (entry.isEmpty()) {
-            outcome.complete(record.resultsOfBrokenKey(key));
-            return;
-        }
         // With the index as its base, the leader would vouch for a state on which it may not have been replayed.
         long base = record.fitsAnyBase()
                 ? record.baseWithoutReplay()
                 : leader.machine().lastSqlIndex();
-        InputStream command = entry.get().encode(key, base);
+        InputStream command = record.entry(key, base);
         Executor appender = record.entryBytes() >= Command.PART_BYTES ? leader.appenders() : Runnable::run;
         transaction.handOver();
         appender.execute(() -> append(command, new LockedLog(lock), work));
-    }
-
-    /** Empty if its rows leave a foreign key broken. */
-    private Optional<LogEntry> oldFormOf(TransactionRecord record, TransactionConnection connection)
-            throws SQLException, TransactionEndedException {
-        OldRules old = new OldRules(connection);
-        if (record.state() != RecordState.WRITE_SET) {
-            return Optional.of(old.ofRowsAndStatements(record));
-        }
-        connection.restart(record.session());
-        new Replayer(record, connection).replayAll();
-        return connection.foreignKeysHold() ? Optional.of(old.ofWriteSet(record, key)) : Optional.empty();
     }
 
     /** Only a failure before the last entry is appended is sure to have left nothing. After that, the log decides. */

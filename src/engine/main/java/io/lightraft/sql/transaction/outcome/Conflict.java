@@ -30,10 +30,6 @@ public record Conflict(String cause, String statement) {
         return new Conflict("this statement would give a different result now", sql);
     }
 
-    public static Conflict ofRows(String sql) {
-        return new Conflict("this statement or its triggers would write different rows now", sql);
-    }
-
     public static Conflict ofWork(String sql) {
         return new Conflict("checking this statement for conflicts took too long", sql);
     }

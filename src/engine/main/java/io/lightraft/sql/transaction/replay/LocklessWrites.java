@@ -4,7 +4,6 @@ import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.IdempotencyKey;
-import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.connection.WriteGate;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -69,21 +68,15 @@ public final class LocklessWrites {
         private final long index = machine.appliedIndex();
         private final int generation = machine.writeGate().generation();
 
-        private boolean decidesByLog() {
-            return new Rules(machine.rules().inForce().getAsInt()).decidesConflictsByLog();
-        }
-
-        /** Whether the schema may have changed, and the nodes would not notice: they no longer compare definitions. */
+        /** Whether the schema may have changed, and the nodes would not notice: they don't compare definitions. */
         boolean needsCheckOnLeader() {
             WriteGate gate = machine.writeGate();
-            return !gate.areCompatible(generation, gate.generation()) && decidesByLog();
+            return !gate.areCompatible(generation, gate.generation());
         }
 
         /** Returns the base for an entry that the leader has not checked. */
         long base() {
-            return lastOvertaking <= index && decidesByLog()
-                    ? Command.Transaction.LOCKED_BASE
-                    : Command.Transaction.ANY_BASE;
+            return lastOvertaking <= index ? Command.Transaction.LOCKED_BASE : Command.Transaction.ANY_BASE;
         }
     }
 

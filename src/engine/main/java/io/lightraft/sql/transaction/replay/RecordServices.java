@@ -1,6 +1,5 @@
 package io.lightraft.sql.transaction.replay;
 
-import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.rows.Spool;
 import io.lightraft.sql.stats.StatementStats;
 import io.lightraft.sql.transaction.connection.TransactionConnections;
@@ -13,7 +12,6 @@ import java.util.function.BooleanSupplier;
  * What the records of a leader's transactions share.
  *
  * @param maxRowBytes how large the rows of one may be
- * @param hasWriteSets see {@link Rules#hasWriteSets}
  */
 public record RecordServices(
         RowLocks locks,
@@ -25,8 +23,7 @@ public record RecordServices(
         FallbackCounts fallbacks,
         Path database,
         long maxRowBytes,
-        BooleanSupplier isLowOnDisk,
-        BooleanSupplier hasWriteSets) {
+        BooleanSupplier isLowOnDisk) {
 
     Spool newSpool() {
         return new Spool(database, connections.meter());

@@ -48,7 +48,7 @@ public final class Replayer {
 
     /** Runs and checks everything. The connection may have other transactions' writes. */
     public void replayAll() throws SQLException, TransactionEndedException {
-        record.addLockedRows(); // before version 9 of the rules, no node checks them later
+        record.addLockedRows(); // so that they are compared too
         if (record.canMoveToNewSchema(connection)) {
             replayOrConflict(read -> true);
             record.moveToNewSchema(connection);

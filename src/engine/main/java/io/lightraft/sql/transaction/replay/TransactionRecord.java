@@ -29,6 +29,7 @@ import io.lightraft.sql.transaction.report.FallbackCause;
 import io.lightraft.sql.transaction.rewrite.StatementPlanner;
 import io.lightraft.sql.transaction.rewrite.WriteText;
 import io.lightraft.sql.transaction.rowid.TransactionRowids;
+import java.io.InputStream;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -51,7 +52,7 @@ import org.jspecify.annotations.Nullable;
 public final class TransactionRecord implements AutoCloseable {
 
     /** Stands in the log for the queries whose locked rows no write has followed. */
-    static final Statement LOCKED_ROWS = Statement.of("SELECT 'rows that were locked with FOR UPDATE'");
+    private static final Statement LOCKED_ROWS = Statement.of("SELECT 'rows that were locked with FOR UPDATE'");
 
     /** A longer entry would hold up the others of its group. */
     private static final int MAX_BYTES_IN_GROUP = Command.PART_BYTES / 4;
@@ -774,7 +775,6 @@ public final class TransactionRecord implements AutoCloseable {
         return state == RecordState.WRITE_SET
                 && reads.isEmpty()
                 && rowids.lostIn() == null
-                && !needsOldForm()
                 && !start.needsCheckOnLeader();
     }
 
@@ -783,19 +783,14 @@ public final class TransactionRecord implements AutoCloseable {
         return start.base();
     }
 
-    /** Returns its entry as it is recorded. */
-    public LogEntry entry() {
-        return (key, base) -> log.command(session, key, base);
+    /** Returns the bytes that its COMMIT appends. {@link Command.Transaction} explains the base. */
+    public InputStream entry(IdempotencyKey key, long base) {
+        return log.command(session, key, base);
     }
 
     /** Returns the results that its entry would have on every node, if its rows left a foreign key broken. */
     public List<StatementResult> resultsOfBrokenKey(IdempotencyKey key) {
         return Collections.nCopies(key.isOfTransaction() ? 1 : log.end().statements(), Replay.BROKEN_FOREIGN_KEY);
-    }
-
-    /** Whether the cluster's rules don't allow that {@link #entry}; see {@link OldRules}. */
-    public boolean needsOldForm() {
-        return locksRows() && !services.hasWriteSets().getAsBoolean();
     }
 
     /** May be called by any thread. */

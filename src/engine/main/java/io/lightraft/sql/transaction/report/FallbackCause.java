@@ -17,7 +17,6 @@ public enum FallbackCause {
     UNSUPPORTED_TABLE("it writes a table whose definition doesn't allow logging its rows"),
     INVALID_SCHEMA("a foreign key or trigger of a table that it writes refers to something that is missing"),
     ROW_TOO_LARGE("it writes a row that exceeds the limits on lengths or columns"),
-    OLD_RULES("the cluster's rules are from before an upgrade, and can't log one of its writes as rows"),
     TEMPORARY_FILE("the leader failed to write its rows to a temporary file"),
     DISK_SPACE(LockReason.LOW_DISK_SPACE, "the leader's disk has no room to keep its rows"),
     TOO_MANY_LOCKS(LockReason.TOO_MANY_ROWS, "it writes too many rows to lock each"),

@@ -126,7 +126,7 @@ public final class Attempt {
     private void keepAnswer(StatementResult result) {
         boolean isNeeded =
                 request.logging == Logging.EVERY_STATEMENT || record.writeSet().bytes() > rowsMark;
-        if (isNeeded && record.services().hasWriteSets().getAsBoolean()) {
+        if (isNeeded) {
             RowChanges none = record.writeSet().pending(List.of(), result);
             addChanges(now(request.statement), none, Footprint.INERT, /* rows= */ 1);
         } else {
@@ -175,9 +175,7 @@ public final class Attempt {
             if (!logsEverything()) {
                 return answer(read(statement).result());
             }
-            return record.locksRows()
-                    ? new StatementWrite(this, statement).run(FallbackCause.OLD_RULES)
-                    : runBarrier(statement);
+            return runBarrier(statement);
         }
         SqlHead head = text.head();
         String violation = ShadowTables.isSuspect(head) ? workspace.any().violation(statement.sql()) : null;
@@ -251,8 +249,6 @@ public final class Attempt {
         StatementWrite asStatement = new StatementWrite(this, statement);
         if (record.state().logsStatements() || !head.countsRows() || head.changesSchema() || head.temporary()) {
             return asStatement.run(FallbackCause.NOT_ONLY_ROWS);
-        } else if (logsEverything()) {
-            return asStatement.run(FallbackCause.OLD_RULES);
         }
         Optional<Outcome> alone =
                 record.isOneStatement() && workspace.hasWriteLock() ? asStatement.tryAlone() : Optional.empty();
@@ -307,8 +303,8 @@ public final class Attempt {
     }
 
     /** Whether even queries and failures run again on every node. With write sets, the log can keep just their results. */
-    boolean logsEverything() {
-        return request.logging == Logging.EVERY_STATEMENT && (record.recordsReads() || record.needsOldForm());
+    private boolean logsEverything() {
+        return request.logging == Logging.EVERY_STATEMENT && record.recordsReads();
     }
 
     /** Whether the log must have exactly the client's statements, with their whole results. */
@@ -378,9 +374,9 @@ public final class Attempt {
         workspace.keepWrite();
     }
 
-    /** Returns what the log keeps of a result whose rows it has. Under older rules the statement may have to give it again. */
+    /** Returns what the log keeps of a result whose rows it has. */
     StatementResult answerForLog(Execution write) {
-        return keepsResults() || record.needsOldForm()
+        return keepsResults()
                 ? write.result()
                 : new StatementResult.Changed(
                         write.after().changes(), write.after().rowid());
@@ -400,7 +396,7 @@ public final class Attempt {
     }
 
     private void addChanges(RecordedStatement cause, RowChanges changes, Footprint footprint, long rows) {
-        Statement shown = record.needsOldForm() ? cause.statement() : Abbreviation.of(cause.statement());
+        Statement shown = Abbreviation.of(cause.statement());
         record.addChanges(new RecordedStatement(shown, cause.moment(), changes), request.text, footprint, rows);
         isLogged = true;
     }

@@ -29,7 +29,7 @@ record LockingQuery(Attempt attempt, Statement statement, SqlText text) {
         Optional<QueryPlan> planned = attempt.planner().query(text);
         Optional<List<@Nullable Object>> values =
                 planned.flatMap(plan -> plan.parameters().valuesOf(statement));
-        if (values.isEmpty() || (attempt.logsEverything() && text.kind() != SqlText.Kind.WRITE)) {
+        if (values.isEmpty()) {
             return lockTables();
         }
         QueryPlan plan = planned.orElseThrow();
@@ -37,7 +37,7 @@ record LockingQuery(Attempt attempt, Statement statement, SqlText text) {
         if (!(run.result() instanceof StatementResult.Rows rows)) {
             boolean isTooLarge =
                     run.result() instanceof StatementResult.Failed failed && failed.code() == SqlErrors.TOO_BIG;
-            return isTooLarge || attempt.logsEverything() ? escalate() : attempt.answer(run.result());
+            return isTooLarge ? escalate() : attempt.answer(run.result());
         } else if (!attempt.record
                         .locker()
                         .hasRoomFor(rows.rows().size() * plan.sources().size())
@@ -106,8 +106,7 @@ record LockingQuery(Attempt attempt, Statement statement, SqlText text) {
             return attempt.runWithoutClauses(plain, text); // for SQLite's error
         }
         LockMode mode = StatementPlanner.strongest(ForUpdate.in(new Tokens(text.withLocks())));
-        boolean isChecked =
-                text.kind() != SqlText.Kind.WRITE && !attempt.logsEverything() && mode != LockMode.KEY_SHARE;
+        boolean isChecked = text.kind() != SqlText.Kind.WRITE && mode != LockMode.KEY_SHARE;
         // A lock that covers more rows than the query has asked for gives way in a deadlock, if a replay would notice.
         LockSet locks = TableLocks.of(
                 planner.sharedTablesNamedIn(text.sql()),

@@ -22,7 +22,6 @@ import io.lightraft.sql.transaction.lock.LockTable;
 import io.lightraft.sql.transaction.lock.RowLocks;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.replay.Execution;
-import io.lightraft.sql.transaction.replay.OldRules;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.report.FallbackCause;
 import io.lightraft.sql.transaction.rewrite.WriteText;
@@ -160,7 +159,7 @@ final class RowWrite {
             throws SQLException, TransactionLost, CaptureRefusedException {
         RecordedStatement write = attempt.now(statement);
         workspace.beginTrial();
-        boolean drawsAtOnce = attempt.request.isInteractive() && !workspace.hasWriteLock() && !record.needsOldForm();
+        boolean drawsAtOnce = attempt.request.isInteractive() && !workspace.hasWriteLock();
         Capture.Captured captured = record.capture(
                 connection, text, write, analysis.writes(), leftOut, takenRowids, drawsAtOnce, mayStartAgain);
 
@@ -174,7 +173,7 @@ final class RowWrite {
         record.writeSet().dropPendingAfter(rowsMark);
     }
 
-    private Outcome finish(Trial trial) throws SQLException, TransactionEndedException, CaptureRefusedException {
+    private Outcome finish(Trial trial) throws SQLException {
         Execution run = trial.run;
         ChangedRows rows = trial.rows;
         if (rows.isEmpty()) {
@@ -187,10 +186,6 @@ final class RowWrite {
             return attempt.answerWithoutChange(run.result());
         }
         RowChanges changes = record.writeSet().pending(rows.tables(), attempt.answerForLog(run));
-        TransactionConnection connection = run.connection();
-        if (record.needsOldForm() && !new OldRules(connection).canLog(record, changes, attempt.keepsResults())) {
-            throw new CaptureRefusedException(FallbackCause.OLD_RULES);
-        }
         Optional<Outcome> blocked = lock(rows);
         if (blocked.isPresent()) {
             undo();

@@ -67,7 +67,7 @@ record StatementWrite(Attempt attempt, Statement statement) {
         // OR FAIL and RAISE(FAIL) keep some rows.
         boolean hasNoEffect = run.result() instanceof StatementResult.Failed failed
                 && !(head().countsRows() && SqlErrors.isConstraint(failed.code()));
-        if (hasNoEffect && !attempt.logsEverything()) {
+        if (hasNoEffect) {
             attempt.workspace.undoTrial();
             return attempt.answer(run.result());
         }
