@@ -98,6 +98,9 @@ public final class StoredTable {
         this.fullText = fullText;
         hasAutoincrement = definition.hasAutoincrement();
         addKey();
+        definition.columns().stream()
+                .filter(column -> column.kind() != TableColumn.Kind.VIRTUAL)
+                .forEach(column -> positionOf(Token.quoted(column.name())));
         columns = fullText.map(FullTextTable::columns).orElse(List.copyOf(terms));
         isSequence = columns.containsAll(OF_SEQUENCE);
         primaryKey = positionsOf(
