@@ -44,7 +44,6 @@ public final class Database implements SqlEngine {
     private final ReaderPool readers;
     private final Reads reads;
     private final SchemaChecks checks;
-    private final PortableAlters alters;
     private final StatementRouter router;
     private final PlanRunner runner;
     private final SessionTransactions transactions;
@@ -83,7 +82,6 @@ public final class Database implements SqlEngine {
         TableDrops drops = new TableDrops(clusterSettings);
         checks = new SchemaChecks(readers);
         commands = new ClusterCommands(replicator, readers, cluster.rulesVersion(), work);
-        alters = new PortableAlters(this, readers, commands);
         reads = new Reads(replicator, readers, commands, new LeaderQueries(client), work);
         transactions = new SessionTransactions(
                 client,
@@ -145,9 +143,9 @@ public final class Database implements SqlEngine {
         if (key != null) {
             runRequest(session, new ParsedRequest(List.of(given)), key.take(false, options), sink);
         } else if (statements.size() == 1) {
-            runStatement(session, admitted(session, statements.get(0), options), options, sink);
+            runStatement(session, statements.get(0).within(readers.limits()), options, sink);
         } else {
-            runPlan(session, StatementPlan.ofString(admitted(session, statements, options)), options, sink);
+            runPlan(session, StatementPlan.ofString(admitted(statements)), options, sink);
         }
     }
 
@@ -179,7 +177,7 @@ public final class Database implements SqlEngine {
             throws IOException {
         commands.checkTrusted();
         StatementPlan plan =
-                StatementPlan.ofQueue(LegacyQueues.adapt(queue), statement -> admitted(session, statement, options));
+                StatementPlan.ofQueue(LegacyQueues.adapt(queue), statement -> statement.within(readers.limits()));
         RequestKey key = session.keyFor(plan.statements().get(0));
         if (key == null) {
             runPlan(session, plan, options, sink);
@@ -199,7 +197,7 @@ public final class Database implements SqlEngine {
 
     @Override
     public void query(Session session, ParsedRequest request, ReadOptions options, ResultSink sink) throws IOException {
-        List<List<ParsedStatement>> strings = admit(session, request, options);
+        List<List<ParsedStatement>> strings = admit(request);
         if (!strings.isEmpty()) {
             runPlan(session, StatementPlan.ofQuery(strings), options, sink);
         }
@@ -225,7 +223,7 @@ public final class Database implements SqlEngine {
             throw new ReplicaException.Rejected("this user may only read. Nothing was done.");
         }
         ReadOptions reading = new ReadOptions(ReadLevel.LINEARIZABLE, null, options.timeout(), options.endsWork());
-        List<List<ParsedStatement>> strings = admit(session, request, reading);
+        List<List<ParsedStatement>> strings = admit(request);
         if (strings.isEmpty()) {
             return Outcome.DONE;
         }
@@ -264,26 +262,22 @@ public final class Database implements SqlEngine {
         return descriptions.of(session, checked, options);
     }
 
-    private List<List<ParsedStatement>> admit(Session session, ParsedRequest request, ReadOptions options) {
+    private List<List<ParsedStatement>> admit(ParsedRequest request) {
         List<List<ParsedStatement>> strings = new ArrayList<>();
         for (List<ParsedStatement> string : request.strings()) {
-            strings.add(admitted(session, string, options));
+            strings.add(admitted(string));
         }
         commands.checkTrusted();
         return strings;
     }
 
-    private List<ParsedStatement> admitted(Session session, List<ParsedStatement> statements, ReadOptions options) {
+    /** Returns a client's statements, with a refused copy in place of each that exceeds a limit. */
+    private List<ParsedStatement> admitted(List<ParsedStatement> statements) {
         List<ParsedStatement> checked = new ArrayList<>(statements.size());
         for (ParsedStatement statement : statements) {
-            checked.add(admitted(session, statement, options));
+            checked.add(statement.within(readers.limits()));
         }
         return checked;
-    }
-
-    /** Returns a client's statement as it is to be run, or a refused copy. */
-    private ParsedStatement admitted(Session session, ParsedStatement statement, ReadOptions options) {
-        return alters.adapt(session, statement.within(readers.limits()), options);
     }
 
     /** Builds the idempotency key, if the client gave one. It covers all statements sent, even those refused here. */

@@ -5,8 +5,6 @@ import io.lightraft.sql.api.KeyReusedException;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.Command.Mode;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.connection.Engines;
-import io.lightraft.sql.connection.SqliteVersion;
 import io.lightraft.sql.memory.HeapBudget;
 import io.lightraft.sql.memory.HeapCost;
 import io.lightraft.sql.plan.ParsedStatement;
@@ -97,8 +95,7 @@ final class Writes {
         boolean maySkipEntry = step.key() == null && step.statements().size() == 1;
         String sql = step.statements().get(0).text().sql();
         boolean wasJustTooHeavy = maySkipEntry && recentlyHeavy.contains(sql);
-        boolean needsTrial =
-                step.statements().stream().anyMatch(one -> mayMeetIndexBuild(one) || takesUnevenSteps(one));
+        boolean needsTrial = step.statements().stream().anyMatch(this::mayMeetIndexBuild);
         if (!wasJustTooHeavy && !needsTrial) {
             List<StatementResult> results;
             try {
@@ -133,18 +130,6 @@ final class Writes {
                     return index == null || UnfinishedIndex.of(index).isPresent();
                 })
                 .isPresent();
-    }
-
-    /**
-     * An entry must be too heavy for all nodes or for none, but the releases of SQLite take different steps for an ALTER
-     * TABLE. Only the earlier ones read a STRICT table to add a column.
-     */
-    private boolean takesUnevenSteps(ParsedStatement statement) {
-        if (!statement.text().head().verb().equals("ALTER")) {
-            return false;
-        }
-        Engines engines = Engines.in(readers.registry());
-        return engines.areMixed() || engines.dialect(commands.rules()) != SqliteVersion.DIALECT;
     }
 
     /** Whether a statement can't be part of an entry, or takes so long to prepare that one node should try it first. */

@@ -1,6 +1,7 @@
 package io.lightraft.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lightraft.OtherProject;
 import io.lightraft.OtherSqlite;
@@ -91,11 +92,12 @@ class StarterIT {
 
     @ParameterizedTest
     @EnumSource
-    void anApplicationWithItsOwnSqliteMigratesAndIsToldThatItIsUntested(OtherSqlite own) throws Exception {
+    void anApplicationWithAnOlderSqliteDoesNotStartAndIsToldWhatToRemove(OtherSqlite own) throws Exception {
         String dependency = "<dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId><version>"
                 + own.version + "</version></dependency>";
 
-        assertThat(MigratingShop.runIn(project, dependency))
-                .contains("books: 2", "health: UP {sqlite=SQLite " + own.version + " is untested");
+        assertThatThrownBy(() -> MigratingShop.runIn(project, dependency))
+                .hasMessageContainingAll("SQLite " + own.version, "Remove the dependency on org.xerial:sqlite-jdbc")
+                .hasMessageNotContaining("books: 2");
     }
 }

@@ -5,7 +5,6 @@ import io.lightraft.app.config.ClusterConfig;
 import io.lightraft.app.config.NodeConfig;
 import io.lightraft.server.RequestMemory;
 import io.lightraft.sql.connection.NativeLibrary;
-import io.lightraft.sql.connection.SqliteVersion;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -47,7 +46,6 @@ public final class Node {
         MDC.put("node", config.id().toString());
         AnnotationConfigApplicationContext starting = new AnnotationConfigApplicationContext();
         try {
-            SqliteVersion.check();
             NativeLibrary.load(cluster.driver().directory());
             starting.setParent(options.parent());
             starting.registerBean(ClusterConfig.class, () -> cluster);

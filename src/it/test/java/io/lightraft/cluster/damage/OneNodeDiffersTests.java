@@ -3,12 +3,9 @@ package io.lightraft.cluster.damage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.ChildJvm;
-import io.lightraft.OtherSqlite;
 import io.lightraft.Seeds;
 import io.lightraft.cluster.fixture.ClusterFiles;
 import io.lightraft.cluster.fixture.LocalCluster;
-import io.lightraft.cluster.fixture.NodeProcess;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -19,7 +16,6 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
@@ -48,8 +44,7 @@ class OneNodeDiffersTests {
         MISSING_ROW("DELETE FROM account WHERE id = 1"),
         EXTRA_ROW("INSERT INTO account VALUES(3, 'extra', 100, 0.5)"),
         DEFINITION("PRAGMA writable_schema = ON;"
-                + " UPDATE sqlite_schema SET sql = replace(sql, 'money', ' money') WHERE name = 'account'"),
-        SQLITE("");
+                + " UPDATE sqlite_schema SET sql = replace(sql, 'money', ' money') WHERE name = 'account'");
 
         final String edit;
 
@@ -68,7 +63,6 @@ class OneNodeDiffersTests {
     Path directory;
 
     private LocalCluster cluster;
-    private Optional<NodeProcess> onOtherSqlite = Optional.empty();
     private final Set<String> acknowledged = new TreeSet<>();
 
     static Stream<Arguments> cases() {
@@ -80,10 +74,7 @@ class OneNodeDiffersTests {
     }
 
     @AfterEach
-    void stop() throws InterruptedException {
-        if (onOtherSqlite.isPresent()) {
-            onOtherSqlite.get().kill();
-        }
+    void stop() {
         cluster.close();
     }
 
@@ -121,9 +112,8 @@ class OneNodeDiffersTests {
         }
         write(random, onlyReadCommitted);
 
-        boolean canApplyAll = difference == Difference.DEFINITION
-                || difference == Difference.SQLITE
-                || (difference == Difference.VALUE && onlyReadCommitted);
+        boolean canApplyAll =
+                difference == Difference.DEFINITION || (difference == Difference.VALUE && onlyReadCommitted);
         if (!canApplyAll && awaitVerdict().equals("dispute")) {
             Set<String> onSomeNode = new TreeSet<>();
             for (int node = 0; node < ClusterFiles.NODES; node++) {
@@ -140,14 +130,9 @@ class OneNodeDiffersTests {
 
     private void makeDiffer(int node, Difference difference) throws Exception {
         cluster.stop(node);
-        if (difference == Difference.SQLITE) {
-            onOtherSqlite = Optional.of(NodeProcess.start(cluster.files, node, programOnOtherSqlite()));
-            onOtherSqlite.get().awaitReady();
-        } else {
-            edit(node, difference);
-            cluster.start(node);
-            cluster.awaitLeader();
-        }
+        edit(node, difference);
+        cluster.start(node);
+        cluster.awaitLeader();
     }
 
     private void edit(int node, Difference difference) throws SQLException {
@@ -155,12 +140,6 @@ class OneNodeDiffersTests {
                 Statement statement = file.createStatement()) {
             statement.executeUpdate(difference.edit);
         }
-    }
-
-    private static List<String> programOnOtherSqlite() {
-        String classPath = OtherSqlite.OF_SPRING_BOOT.jar() + File.pathSeparator
-                + Path.of("target/lightraft/lib").toAbsolutePath() + File.separator + "*";
-        return ChildJvm.java("-Xmx256m", "-cp", classPath, "io.lightraft.Lightraft");
     }
 
     private void write(Random random, boolean onlyReadCommitted) {
@@ -236,19 +215,17 @@ class OneNodeDiffersTests {
         cluster.http(0).post("/admin/backup");
         LocalCluster.soon()
                 .until(() -> backupStatus().path("copy").path("index").asLong() >= created);
-        if (difference != Difference.SQLITE) {
-            cluster.stopFollowersFirst();
-            for (int node = 0; node < ClusterFiles.NODES; node++) {
-                edit(node, difference);
-            }
-            cluster.startAll();
-            cluster.awaitLeader();
+        cluster.stopFollowersFirst();
+        for (int node = 0; node < ClusterFiles.NODES; node++) {
+            edit(node, difference);
         }
+        cluster.startAll();
+        cluster.awaitLeader();
         write(random, onlyReadCommitted);
         awaitSaved();
 
         Path restored = directory.resolve("restored.db");
-        List<String> command = difference == Difference.SQLITE ? programOnOtherSqlite() : ChildJvm.lightraft();
+        List<String> command = ChildJvm.lightraft();
         command.addAll(List.of("restore", directory.resolve("backup").toString(), restored.toString()));
         Path output = directory.resolve("restore.txt");
         Process restore = new ProcessBuilder(command)
@@ -261,7 +238,7 @@ class OneNodeDiffersTests {
         if (restore.exitValue() == 0) {
             assertThat(paymentsIn(restored)).containsAll(acknowledged);
         } else {
-            assertThat(difference).as("only other rows may fail it").isNotIn(Difference.DEFINITION, Difference.SQLITE);
+            assertThat(difference).as("only other rows may fail it").isNotEqualTo(Difference.DEFINITION);
             assertThat(output).content().containsPattern("(?i)entry \\d+").contains("--accept-differences");
             assertThat(restored).doesNotExist();
         }

@@ -24,9 +24,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Adds or drops one constraint as another release of SQLite would, for a node whose own release is not of the cluster's
- * {@link AlterDialect}. The result, the error and the table's new text are that release's. The caller undoes a statement
- * that fails.
+ * Adds or drops one constraint in an older {@link AlterDialect}. The result, the error and the table's new text are those of
+ * that release of SQLite. The caller undoes a statement that fails.
  */
 final class ConstraintChanges {
 
@@ -90,7 +89,7 @@ final class ConstraintChanges {
     }
 
     private StatementResult run(Table table, AlterConstraint.Action action) throws SQLException {
-        ConstraintText text = new ConstraintText(table.stored.sql(), dialect);
+        ConstraintText text = new ConstraintText(table.stored.sql());
         if (action instanceof AddCheck check) {
             return add(table, text, check);
         } else if (action instanceof Drop drop) {
@@ -120,8 +119,7 @@ final class ConstraintChanges {
         if (taken.isPresent()) {
             return error("constraint " + taken.get() + " already exists");
         }
-        String isBroken = dialect == AlterDialect.OF_3_53 ? "IS NOT TRUE" : "IS FALSE";
-        return defineUnless(table, "(" + check.condition() + ") " + isBroken, text.withCheck(check.clause()));
+        return defineUnless(table, "(" + check.condition() + ") IS NOT TRUE", text.withCheck(check.clause()));
     }
 
     private StatementResult drop(Table table, ConstraintText text, String name) throws SQLException {

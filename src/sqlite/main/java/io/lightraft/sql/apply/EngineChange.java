@@ -39,17 +39,9 @@ final class EngineChange {
         return Engines.in(database.registry()).description();
     }
 
-    /** Whether these engines are on record with the rules in force, or those rules keep no record. Thread-safe. */
+    /** Whether these engines are on record with the rules in force. Thread-safe. */
     static boolean isRecorded(OpenDatabase database, String engines) {
-        int rules = database.rulesVersion();
-        return !new Rules(rules).recordsEngines()
-                || Engines.of(rules, toRecord(database, rules, engines)).equals(Engines.in(database.registry()));
-    }
-
-    /** Returns the engines for the command that names these rules, given those of the members. Thread-safe. */
-    static String toRecord(OpenDatabase database, int version, String engines) {
-        Rules rules = new Rules(version);
-        return rules.recordsEngines() ? Engines.in(database.registry()).next(rules, engines) : "";
+        return Engines.of(database.rulesVersion(), engines).equals(Engines.in(database.registry()));
     }
 
     /**

@@ -157,8 +157,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
         return new RulesVersions(
                 Rules.NEWEST.version(),
                 database::rulesVersion,
-                (version, engines) -> CommandCodec.encode(
-                        new Command.RaiseRules(version, EngineChange.toRecord(database, version, engines))),
+                (version, engines) -> CommandCodec.encode(new Command.RaiseRules(version, engines)),
                 () -> LineageTable.isIncomplete(database.lineage()),
                 engines -> EngineChange.isRecorded(database, engines));
     }

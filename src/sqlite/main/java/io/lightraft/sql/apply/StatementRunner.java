@@ -13,7 +13,6 @@ import io.lightraft.sql.connection.Cursor;
 import io.lightraft.sql.connection.Engines;
 import io.lightraft.sql.connection.Parameters;
 import io.lightraft.sql.connection.Prepared;
-import io.lightraft.sql.connection.SqliteVersion;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.function.DeterministicFunctions;
 import io.lightraft.sql.function.NodeFunctions;
@@ -382,17 +381,17 @@ final class StatementRunner implements AutoCloseable {
         return violation.isPresent() ? violation.get() : result;
     }
 
-    /** Runs an ALTER TABLE with the result that it has on the other nodes, which may have another SQLite. */
+    /** Runs an ALTER TABLE. In an old entry it has the result that it had on the members with the oldest SQLite. */
     private StatementResult alter(Statement statement, CachedStatement text, SqlHead head) throws SQLException {
-        Optional<AlterConstraint> change = AlterConstraint.of(statement.sql());
-        AlterDialect dialect = change.isPresent()
-                ? Engines.in(InternalTables.registry(writer.jdbc())).dialect(rules)
-                : SqliteVersion.DIALECT;
-        if (dialect == SqliteVersion.DIALECT) {
+        Optional<AlterConstraint> change =
+                rules.fixesAlterDialect() ? Optional.empty() : AlterConstraint.of(statement.sql());
+        Optional<AlterDialect> dialect =
+                change.flatMap(any -> AlterDialect.oldestOf(Engines.in(InternalTables.registry(writer.jdbc()))));
+        if (dialect.isEmpty()) {
             return runWithTextLimits(statement, text, head);
         }
         return new ConstraintChanges(
-                        writer, counts, dialect, query -> runInstead(query, READ), last -> runInstead(last, head))
+                        writer, counts, dialect.get(), query -> runInstead(query, READ), last -> runInstead(last, head))
                 .run(change.orElseThrow());
     }
 

@@ -124,11 +124,6 @@ public record Rules(int version) {
         return areAtLeast(5);
     }
 
-    /** Whether the members' releases of SQLite are recorded, so that indexes are rebuilt when they change. */
-    public boolean recordsEngines() {
-        return areAtLeast(5);
-    }
-
     /** Whether writes have regular expressions, UUIDs, {@code sha256}, and case functions and a collation for Unicode. */
     public boolean hasAddedFunctions() {
         return areAtLeast(5);

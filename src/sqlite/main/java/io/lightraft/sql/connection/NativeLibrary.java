@@ -26,9 +26,10 @@ public final class NativeLibrary {
      * Loads the library. Call it before this process opens its first connection; later calls do nothing.
      *
      * @param data a writable directory
-     * @throws NodeFault if the library can't be loaded from anywhere
+     * @throws NodeFault if the library is too old, or can't be loaded from anywhere
      */
     public static synchronized void load(Path data) {
+        SqliteVersion.check();
         // Windows can't delete a file that is in use, and lets programs run from any directory.
         boolean chosen = System.getProperty(PLACE) != null
                 || System.getProperty("os.name").startsWith("Windows");

@@ -1,23 +1,21 @@
 package io.lightraft.sql.connection;
 
-import io.lightraft.sql.text.AlterDialect;
+import java.util.Arrays;
 import java.util.Optional;
 import org.sqlite.SQLiteJDBCLoader;
 
 /** Finds out which release of SQLite runs here: an application may have chosen another driver. */
 public final class SqliteVersion {
 
-    /** The oldest version allowed. Older ones can lose commits when the write-ahead log is reset. */
-    private static final int[] OLDEST = {3, 51, 3};
-
-    private static final String ADVICE = "Remove the application's dependency on org.xerial:sqlite-jdbc, as the starter"
-            + " brings the same classes";
+    /** The oldest version allowed. Older ones alter tables differently, so their nodes would diverge. */
+    private static final int[] OLDEST = {3, 55};
 
     /** The version of the driver that Lightraft brings and is tested with. */
     static final String TESTED = "3.55.0.0";
 
-    /** How this process's SQLite treats ALTER TABLE. */
-    public static final AlterDialect DIALECT = AlterDialect.of(running());
+    private static final String ADVICE = "Remove the dependency on org.xerial:sqlite-jdbc, as Lightraft brings its own;"
+            + " `mvn dependency:tree` shows where it comes from. If that is Lightraft itself, set sqlite-jdbc.version to "
+            + TESTED;
 
     private SqliteVersion() {}
 
@@ -42,20 +40,18 @@ public final class SqliteVersion {
      *
      * @throws NodeFault if it is too old; the message says what to do
      */
-    public static void check() {
+    static void check() {
         check(running());
     }
 
     static void check(String version) {
-        String[] parts = version.split("\\D+");
-        for (int i = 0; i < OLDEST.length; i++) {
-            int part = i < parts.length && !parts[i].isEmpty() ? Integer.parseInt(parts[i]) : 0;
-            if (part > OLDEST[i]) {
-                return;
-            } else if (part < OLDEST[i]) {
-                throw new NodeFault(
-                        "SQLite " + version + " can lose commits, and this node needs 3.51.3 or newer. " + ADVICE);
-            }
+        int[] numbers = Arrays.stream(version.split("\\D+"))
+                .filter(number -> !number.isEmpty())
+                .mapToInt(Integer::parseInt)
+                .toArray();
+        if (Arrays.compare(numbers, OLDEST) < 0) {
+            throw new NodeFault(
+                    "the class path has SQLite " + version + ", and Lightraft needs 3.55 or newer. " + ADVICE);
         }
     }
 }

@@ -22,16 +22,8 @@ public record AlterConstraint(Optional<String> database, String table, Action ac
      */
     public record AddCheck(Optional<String> name, String clause, Token open, Token close) implements Action {
 
-        private static final String NOT_FALSE = ") IS NOT FALSE";
-
         public String condition() {
             return open.source().substring(open.end(), close.start());
-        }
-
-        /** Returns the whole statement with a condition that accepts the same rows, and is never NULL. */
-        public String neverNull() {
-            String sql = open.source();
-            return sql.substring(0, open.end()) + "(" + condition() + NOT_FALSE + sql.substring(close.start());
         }
     }
 

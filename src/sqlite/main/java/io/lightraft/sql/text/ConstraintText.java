@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The constraints in a CREATE TABLE, edited as a release of SQLite does it. The result is the same to the last space and
+ * The constraints in a CREATE TABLE, edited as SQLite 3.53 does it. The result is the same to the last space and
  * includes that release's mistakes, because nodes compare these texts. Immutable.
  */
 public final class ConstraintText {
@@ -23,7 +23,6 @@ public final class ConstraintText {
     public enum Kind {
         NOT_NULL,
         CHECK,
-        FOREIGN_KEY,
         /** The name of a default, a collation or a generated column. Dropping it leaves the rest. */
         NAME_ONLY,
         /** One that this release can't drop. */
@@ -34,23 +33,21 @@ public final class ConstraintText {
     private static final String[] CONSTRAINTS = {"PRIMARY", "NOT", "UNIQUE", "CHECK", "REFERENCES", "FOREIGN"};
 
     private final String sql;
-    private final AlterDialect dialect;
     private final Tokens tokens;
     private final List<Clause> clauses = new ArrayList<>();
 
     /** The comma or parenthesis after each column and each of the table's constraints. */
     private final List<Token> ends = new ArrayList<>();
 
-    public ConstraintText(String createTable, AlterDialect dialect) {
+    public ConstraintText(String createTable) {
         sql = createTable;
-        this.dialect = dialect;
         tokens = new Tokens(createTable);
         int open = tokens.find(0, tokens.size(), at -> tokens.get(at).isOther('('));
         int after = tokens.after(open);
         int from = tokens.get(open).end();
         for (int at = open + 1; at < after; ) {
             int next = read(at, from);
-            from = offsetAfter(at, next);
+            from = tokens.get(next - 1).end();
             at = next;
         }
     }
@@ -61,24 +58,15 @@ public final class ConstraintText {
             ends.add(tokens.get(at));
         } else if (tokens.areAt(at, "CONSTRAINT")) {
             Kind kind = kindAt(at + 2);
-            int end = kind == Kind.NAME_ONLY ? at + 2 : endOf(kind, at + 2);
+            int end = kind == Kind.NAME_ONLY ? at + 2 : endOf(at + 2);
             clauses.add(new Clause(Optional.of(tokens.name(at + 1)), kind, ends.size(), from, tokens.get(end)));
             return end;
-        } else if (tokens.areAt(at, "NOT")
-                && (dialect == AlterDialect.OF_3_53 || !tokens.areAt(at + 1, "DEFERRABLE"))) {
-            int end = endOf(Kind.NOT_NULL, at);
+        } else if (tokens.areAt(at, "NOT")) {
+            int end = endOf(at);
             clauses.add(new Clause(Optional.empty(), Kind.NOT_NULL, ends.size(), from, tokens.get(end)));
             return end;
         }
         return tokens.after(at);
-    }
-
-    /** SQLite 3.55 counts the space after a parent table's name as part of the foreign key. */
-    private int offsetAfter(int first, int next) {
-        boolean endsWithParent = tokens.areAt(first, "CONSTRAINT")
-                && kindAt(first + 2) == Kind.FOREIGN_KEY
-                && tokens.areAt(next - 2, "REFERENCES");
-        return endsWithParent ? tokens.get(next).start() : tokens.get(next - 1).end();
     }
 
     private Kind kindAt(int at) {
@@ -89,23 +77,11 @@ public final class ConstraintText {
         } else if (tokens.areAt(at, "CHECK")) {
             return Kind.CHECK;
         }
-        boolean dropsKeys = dialect == AlterDialect.OF_3_55;
-        return dropsKeys && tokens.isAnyAt(at, "REFERENCES", "FOREIGN") ? Kind.FOREIGN_KEY : Kind.FIXED;
+        return Kind.FIXED;
     }
 
-    private int endOf(Kind kind, int first) {
-        if (kind == Kind.FOREIGN_KEY) {
-            int parent = tokens.find(first, tokens.size(), "REFERENCES") + 1;
-            return tokens.find(
-                    parent + 1,
-                    tokens.size(),
-                    at -> endsClause(at)
-                            && !tokens.areAt(at - 1, "SET", "DEFAULT")
-                            && !tokens.areAt(at, "NOT", "DEFERRABLE"));
-        }
-        boolean keepsDeferrable = dialect == AlterDialect.OF_3_55;
-        return tokens.find(
-                first + 1, tokens.size(), at -> endsClause(at) || (keepsDeferrable && tokens.areAt(at, "DEFERRABLE")));
+    private int endOf(int first) {
+        return tokens.find(first + 1, tokens.size(), this::endsClause);
     }
 
     private boolean endsClause(int at) {
@@ -144,7 +120,7 @@ public final class ConstraintText {
     }
 
     public String withNotNull(int column, String clause) {
-        ConstraintText nullable = new ConstraintText(withoutNotNull(column), dialect);
+        ConstraintText nullable = new ConstraintText(withoutNotNull(column));
         return nullable.insert(nullable.ends.get(column), " " + clause);
     }
 

@@ -11,15 +11,11 @@ import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.connection.WriteConnection;
-import io.lightraft.sql.text.AlterConstraint;
-import io.lightraft.sql.text.AlterDialect;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -90,40 +86,11 @@ class ConstraintChangesTests {
     }
 
     @Test
-    void aNodeWithAnOlderSqliteCanDoAsSqlite355Does() throws Exception {
-        try (WriteConnection writer = new WriteConnection(directory.resolve("other.sqlite"), Log.ROOMY)) {
-            compareWithSqlite355(writer);
-        }
-    }
-
-    private static void compareWithSqlite355(WriteConnection writer) throws SQLException {
-        TableRebuild.Run query = statement -> new StatementResult.Rows(
-                List.of(), Queries.list(writer.connection(), statement.sql(), row -> List.<Object>of(1)));
-        TableRebuild.Run last = statement -> {
-            writer.execute(statement.sql());
-            return new StatementResult.Changed(0, 0);
-        };
-        ConstraintChanges changes =
-                new ConstraintChanges(writer, new SessionCounts(writer), AlterDialect.OF_3_55, query, last);
-        try (Connection plain = DriverManager.getConnection("jdbc:sqlite::memory:")) {
-            compare(plain, writer, sql -> {
-                Optional<AlterConstraint> change = AlterConstraint.of(sql);
-                try {
-                    return change.isPresent() ? codeOf(changes.run(change.get())) : run(writer.connection(), sql);
-                } catch (SQLException e) {
-                    return e.getErrorCode();
-                }
-            });
-        }
-    }
-
-    @Test
     void theOldDialectStaysUntilTheRulesFixOne() {
         record(9, OLD);
         Log.run(machine, "CREATE TABLE t(a)", "INSERT INTO t VALUES(NULL)");
 
-        record(9, NEW);
-        assertThat(machine.rules().isPreparedFor().test(NEW)).isTrue();
+        record(9, NEW + ", formerly 3.53.4.0");
         assertThat(apply(ADD_CHECK)).isEqualTo(SqlErrors.CONSTRAINT);
 
         record(10, OLD + " and " + NEW);
