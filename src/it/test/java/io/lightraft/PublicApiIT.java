@@ -6,6 +6,7 @@ import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
 import japicmp.config.Options;
+import japicmp.filter.BehaviorFilter;
 import japicmp.filter.JavaDocLikeClassFilter;
 import japicmp.model.JApiClass;
 import japicmp.output.stdout.StdoutOutputGenerator;
@@ -15,16 +16,26 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import javassist.CtBehavior;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Compares the classes that the previous release's {@code docs/api.md} promises with those of this build. */
+/** Compares what the previous release's {@code docs/api.md} offers with this build. */
 @Tag("thorough")
 class PublicApiIT {
 
     private static final Pattern CLASS_NAME = Pattern.compile("io\\.lightraft\\.[\\w.]+");
+
+    /** A class in a signature of the JVM, without the name of a nested class. */
+    private static final Pattern USED_CLASS = Pattern.compile("io/lightraft/[\\w/]+");
+
+    /** What that page sets apart. It offers {@code SqlEngine} only as something to pass to a session. */
+    private static final Pattern NOT_OFFERED = Pattern.compile(
+            "io\\.lightraft\\.("
+                    + "sql\\.SqlEngine[.(].*|embedded\\.EmbeddedNode\\.part\\(.*|jdbc\\.changes\\.Changes(\\(|\\$Connector).*)");
 
     @Test
     void programsForThePreviousReleaseStillLinkAndCompile() throws IOException {
@@ -35,6 +46,7 @@ class PublicApiIT {
                 .toList();
         JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
         promised.forEach(name -> options.getFilters().getIncludes().add(new JavaDocLikeClassFilter(name)));
+        options.getFilters().getExcludes().add((BehaviorFilter) member -> isInternal(member, promised));
 
         List<JApiClass> compared = new JarArchiveComparator(options)
                 .compare(jars(Oracles.folder("previous-release", "target")), jars(Path.of("target")));
@@ -44,6 +56,16 @@ class PublicApiIT {
                 .filter(type -> !type.isBinaryCompatible() || !type.isSourceCompatible())
                 .toList();
         assertThat(broken).withFailMessage(() -> describe(broken)).isEmpty();
+    }
+
+    /** A method or constructor that takes or returns an internal class is internal too. */
+    private static boolean isInternal(CtBehavior member, List<String> promised) {
+        String signature = Objects.requireNonNullElse(member.getGenericSignature(), member.getSignature());
+        return NOT_OFFERED.matcher(member.getLongName()).matches()
+                || USED_CLASS
+                        .matcher(signature)
+                        .results()
+                        .anyMatch(used -> !promised.contains(used.group().replace('/', '.')));
     }
 
     private static List<JApiCmpArchive> jars(Path target) throws IOException {

@@ -37,7 +37,7 @@ final class OwnComparison {
                 cluster -> new Application("the small database", cluster.recommendedUrl()));
     }
 
-    /** Compares this build with an earlier one, each through its own driver. 0c51c8cd has no {@code postgresql-15} yet. */
+    /** Compares this build with an earlier one, each through its own driver. */
     List<Table> measureBeside(Path earlierScript) throws Exception {
         Table table = new Table("baseline", "transactions/s", "baseline");
         Path jar = earlierScript.toRealPath().resolveSibling("../lib/lightraft-jdbc-1.0.0-SNAPSHOT.jar");

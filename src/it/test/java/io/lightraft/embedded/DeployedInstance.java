@@ -17,24 +17,27 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * One instance of the application of {@link StarterDeploymentIT}. It runs with the previous release too, except for
- * the command "rules". It answers each line of its input, and stops at the end.
+ * One instance of the application of {@link StarterDeploymentIT}. It runs with the previous release too. It answers
+ * each line of its input. At the end it finishes its requests and stops, as a web application does.
  */
 final class DeployedInstance {
 
     static final String ANSWER = "@answer ";
     static final String PAID = "@paid ";
+    static final String NOT_PAID = "@not paid ";
     static final String FAILED = "failed with ";
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
-    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long PAUSE_MILLIS = 20;
+    private static final int PAYERS = 2;
 
     private DeployedInstance() {}
 
@@ -60,6 +63,7 @@ final class DeployedInstance {
         Map<String, DataSource> sources =
                 Map.of("postgresql", node.dataSource(), "sqlite", node.dataSource(Map.of("compatibility", "sqlite")));
         List<Connection> held = new ArrayList<>();
+        ScheduledExecutorService requests = Executors.newScheduledThreadPool(PAYERS);
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, UTF_8));
         for (String line = input.readLine(); line != null; line = input.readLine()) {
             String[] words = line.split(" ", 2);
@@ -70,13 +74,17 @@ final class DeployedInstance {
                 case "rules" ->
                     answer = node.part(ClusterView.class).state().rules().summary();
                 case "GET", "POST" -> answer = callEndpoint(node, line.split(" ", -1));
-                case "pay" -> new Thread(() -> pay(node.dataSource(), index)).start();
+                case "pay" -> startPayments(requests, node.dataSource(), index);
                 default -> answer = run(sources.get(words[0]), words[1]);
             }
             System.out.println(ANSWER + answer);
         }
         for (Connection connection : held) {
             connection.close();
+        }
+        requests.shutdown();
+        if (!requests.awaitTermination(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+            System.out.println(NOT_PAID + "a request has not ended");
         }
         node.stop();
         System.exit(0);
@@ -125,20 +133,29 @@ final class DeployedInstance {
         }
     }
 
+    private static void startPayments(ScheduledExecutorService requests, DataSource source, int account) {
+        for (int i = 0; i < PAYERS; i++) {
+            var unused =
+                    requests.scheduleWithFixedDelay(() -> pay(source, account), 0, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    /** One request, which retries nothing: a write with random values, a transaction, and a query that must see it. */
     private static void pay(DataSource source, int account) {
-        while (true) {
-            String id = UUID.randomUUID().toString();
-            try (Connection connection = source.getConnection();
-                    Statement statement = connection.createStatement()) {
-                connection.setAutoCommit(false);
-                statement.execute("UPDATE account SET balance = balance + 1 WHERE id = " + account);
-                statement.execute("INSERT INTO payment(id, account_id) VALUES('" + id + "', " + account + ")");
-                connection.commit();
-                System.out.println(PAID + id);
-            } catch (SQLException e) {
-                System.out.println("not paid: " + e.getMessage());
+        String id = UUID.randomUUID().toString();
+        try (Connection connection = source.getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.execute("INSERT INTO visit VALUES(gen_random_uuid(), now())");
+            connection.setAutoCommit(false);
+            statement.execute("UPDATE account SET balance = balance + 1 WHERE id = " + account);
+            statement.execute("INSERT INTO payment(id, account_id) VALUES('" + id + "', " + account + ")");
+            connection.commit();
+            connection.setAutoCommit(true);
+            try (ResultSet payment = statement.executeQuery("SELECT 1 FROM payment WHERE id = '" + id + "'")) {
+                System.out.println(payment.next() ? PAID + id : NOT_PAID + id + " is missing");
             }
-            LockSupport.parkNanos(PAUSE_NANOS);
+        } catch (SQLException | RuntimeException e) {
+            System.out.println(NOT_PAID + e);
         }
     }
 }

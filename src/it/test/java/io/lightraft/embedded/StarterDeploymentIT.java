@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.lightraft.ChildJvm;
 import io.lightraft.Oracles;
-import io.lightraft.OtherSqlite;
 import io.lightraft.cluster.Ports;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.connection.Queries;
@@ -30,8 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Deploys this release over three instances of the previous one, which have the SQLite that Spring Boot gave them. Each
- * instance commits payments throughout, and each stage has migrations of the tables that they write.
+ * Deploys this release over three instances of the previous one, and rolls it back. Each instance serves requests
+ * throughout, and each stage has migrations of the tables that they write.
  */
 @Tag("thorough")
 class StarterDeploymentIT {
@@ -45,12 +44,12 @@ class StarterDeploymentIT {
             CREATE TYPE tier AS ENUM('basic');
             CREATE TABLE account(id bigint PRIMARY KEY, balance integer, note varchar(9), fee numeric(5, 2), tier tier);
             CREATE TABLE payment(id varchar(40) PRIMARY KEY, account_id bigint REFERENCES account NOT NULL, memo text);
+            CREATE TABLE visit(id uuid PRIMARY KEY, at timestamp);
             INSERT INTO account(id, balance) VALUES(0, 0), (1, 0), (2, 0)""";
 
-    /** On SQLite 3.53 these fail for a NULL, or leave another text than on 3.55. */
     private static final String MIGRATION = """
             ALTER TABLE account ALTER COLUMN note TYPE varchar(1$N);
-            ALTER TABLE account ALTER COLUMN fee TYPE numeric(1$N, 2);
+            ALTER TABLE account ALTER COLUMN fee TYPE numeric($N, 2);
             ALTER TABLE account ADD CONSTRAINT fee_$N CHECK (fee < 10$N);
             ALTER TYPE tier ADD VALUE 'level $N';
             ALTER TABLE payment ALTER COLUMN account_id SET NOT NULL;
@@ -62,10 +61,6 @@ class StarterDeploymentIT {
             ALTER TABLE account ADD CHECK (a_$N > 0);
             ALTER TABLE account RENAME COLUMN a_$N TO b_$N;
             ALTER TABLE account ALTER COLUMN b_$N TYPE numeric(9, 2)""";
-
-    /** Reading these rows takes more steps than an entry may. */
-    private static final String FILL_LARGE =
-            "WITH r(n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM r WHERE n < 9000) INSERT INTO large SELECT n FROM r";
 
     private static final String DEFINITIONS = "SELECT hex(sha256(group_concat(sql ORDER BY name))) FROM sqlite_schema";
 
@@ -87,10 +82,9 @@ class StarterDeploymentIT {
     }
 
     @Test
-    void migrationsWorkAtEveryStageAndNoPaymentIsLost() throws Exception {
-        Path previous = Oracles.folder("previous-release", "target");
-        String oldRelease = classPath(previous, List.of(OtherSqlite.OF_SPRING_BOOT.jar()));
-        String newRelease = classPath(Path.of("target"), List.of());
+    void aDeploymentAndItsRollbackFailNoRequest() throws Exception {
+        String oldRelease = classPath(Oracles.folder("previous-release", "target"));
+        String newRelease = classPath(Path.of("target"));
         for (int node : ALL) {
             start(node, oldRelease, WEEK);
         }
@@ -98,49 +92,41 @@ class StarterDeploymentIT {
         for (int node : ALL) {
             succeed(node, "pay");
         }
-        succeed(2, "lead");
 
-        stop(0);
-        migrateAsOldRelease(2); // the new instance finds these in the log
-        resume(0, newRelease, WEEK);
-        migrate(0);
-        migrateWhereTheReleasesDiffer(0);
-        migrateAsOldRelease(2);
-        succeed(0, "lead");
-        migrate(0);
-        migrateAsOldRelease(1);
-        for (int node : List.of(1, 2)) {
-            stop(node);
-            resume(node, newRelease, WEEK);
-        }
-        migrate(2);
+        deploy(newRelease, WEEK);
         await().atMost(TIMEOUT).until(() -> succeed(1, "rules").contains("begin at"));
         String firstWait = succeed(1, "rules");
-        succeed(2, "lead");
-        migrate(0);
+        succeed(1, "lead");
+        assertAllAgree();
         assertThat(succeed(1, "rules")).isEqualTo(firstWait);
 
-        stop(2);
-        migrate(0); // and the instance that is rolled back finds these
-        resume(2, oldRelease, WEEK);
-        succeed(2, "lead");
-        migrate(1);
+        deploy(oldRelease, WEEK);
         assertThat(rulesOf(0)).isEqualTo(Rules.NEWEST.version() - 1);
-        assertThat(succeed(1, "rules")).contains("the upgrade of node 2");
 
-        stop(2);
-        resume(2, newRelease, Duration.ZERO);
-        succeed(2, "lead");
+        deploy(newRelease, Duration.ZERO);
         await().atMost(TIMEOUT).until(() -> rulesOf(0) == Rules.NEWEST.version());
         migrate(0);
-        assertNothingLost();
+        assertNothingFailedOrLost();
+    }
+
+    /** Replaces a follower and then two leaders, so that each release leads the other. */
+    private void deploy(String classPath, Duration upgradeAfter) throws IOException {
+        succeed(1, "lead");
+        for (int node : ALL) {
+            stop(node);
+            migrate((node + 1) % ALL.size()); // the stopped instance finds these in the log
+            resume(node, classPath, upgradeAfter);
+            succeed(node, "lead");
+            assertAllAgree();
+            succeed((node + 1) % ALL.size(), "lead");
+            migrate(node);
+        }
     }
 
     @Test
     void adminCallsReachALeaderOfTheOtherRelease() throws Exception {
-        Path previous = Oracles.folder("previous-release", "target");
-        String oldRelease = classPath(previous, List.of(OtherSqlite.OF_SPRING_BOOT.jar()));
-        start(0, classPath(Path.of("target"), List.of()), WEEK, "backups");
+        String oldRelease = classPath(Oracles.folder("previous-release", "target"));
+        start(0, classPath(Path.of("target")), WEEK, "backups");
         start(1, oldRelease, WEEK, "backups");
         start(2, oldRelease, WEEK, "backups");
 
@@ -170,38 +156,13 @@ class StarterDeploymentIT {
     }
 
     private void migrate(int node) throws IOException {
-        String number = Integer.toString(++migrations);
+        String number = Integer.toString(10 + migrations++);
         succeed(node, "postgresql " + MIGRATION.replace("$N", number));
         succeed(node, "sqlite ALTER TABLE payment ADD CHECK (length(memo) < 10" + number + ")");
-        assertAllAgree();
-        assertThat(ask(node, "postgresql UPDATE account SET fee = 999")).startsWith(DeployedInstance.FAILED + "23514");
+        assertThat(ask(node, "postgresql UPDATE account SET fee = 9999")).startsWith(DeployedInstance.FAILED + "23514");
         assertThat(ask(node, "sqlite ALTER TABLE account ADD CHECK (balance < 0)"))
                 .startsWith(DeployedInstance.FAILED + "23");
         succeed(node, "postgresql " + OTHER_CHANGES.replace("$N", number));
-        assertAllAgree();
-    }
-
-    private void migrateWhereTheReleasesDiffer(int node) throws IOException {
-        String view = "CREATE VIEW paid AS SELECT rowid FROM refund";
-        String rename = "ALTER TABLE refund RENAME id TO number";
-        succeed(node, "sqlite CREATE TABLE refund(id INTEGER PRIMARY KEY);" + view);
-        assertThat(ask(node, "sqlite " + rename)).contains("Drop the view paid first");
-        succeed(node, "sqlite DROP VIEW paid;" + rename + ";" + view);
-        assertThat(ask(node, "sqlite ALTER TABLE payment ADD oid")).contains("Rebuild the table");
-        succeed(node, "sqlite CREATE TABLE large(n INT) STRICT; " + FILL_LARGE);
-        succeed(node, "sqlite ALTER TABLE large ADD note TEXT");
-        succeed(node, "postgresql ALTER TABLE payment ADD oid bigint");
-        assertAllAgree();
-        succeed(node, "postgresql ALTER TABLE payment DROP oid");
-    }
-
-    /** What its SQLite refuses must fail on the new instances too. */
-    private void migrateAsOldRelease(int node) throws IOException {
-        succeed(node, "postgresql ALTER TABLE payment ALTER COLUMN account_id SET NOT NULL");
-        assertThat(ask(node, "sqlite ALTER TABLE payment ADD CHECK (memo <> '')"))
-                .startsWith(DeployedInstance.FAILED + "23");
-        succeed(node, "postgresql ALTER TABLE account ALTER COLUMN note TYPE text");
-        succeed(node, "postgresql ALTER TABLE account ALTER COLUMN note TYPE varchar(9)");
         assertAllAgree();
     }
 
@@ -217,7 +178,7 @@ class StarterDeploymentIT {
         assertThat(definitions).containsOnly(definitions.get(0));
     }
 
-    private void assertNothingLost() throws Exception {
+    private void assertNothingFailedOrLost() throws Exception {
         List<String> acknowledged = new ArrayList<>();
         for (int node : ALL) {
             acknowledged.addAll(said(node, DeployedInstance.PAID));
@@ -225,6 +186,7 @@ class StarterDeploymentIT {
         assertAllAgree();
         System.out.println(acknowledged.size() + " payments were acknowledged");
         for (int node : ALL) {
+            assertThat(said(node, DeployedInstance.NOT_PAID)).isEmpty();
             assertThat(read(node, "SELECT id FROM payment")).containsAll(acknowledged);
             assertThat(read(node, "SELECT sum(balance) - (SELECT count(*) FROM payment) FROM account"))
                     .containsExactly("0");
@@ -246,8 +208,8 @@ class StarterDeploymentIT {
     }
 
     /** Returns a release's jars, with the libraries of the server and the instance's class. */
-    private static String classPath(Path target, List<Path> first) throws Exception {
-        List<Path> entries = new ArrayList<>(first);
+    private static String classPath(Path target) throws Exception {
+        List<Path> entries = new ArrayList<>();
         try (Stream<Path> files = Files.list(target)) {
             files.filter(file -> file.getFileName().toString().matches("lightraft-.*\\.jar"))
                     .forEach(entries::add);

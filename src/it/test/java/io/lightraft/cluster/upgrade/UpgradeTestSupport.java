@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 
 /**
- * Runs nodes of an old release and of this one side by side, while the drivers of both, and HTTP clients with
+ * Runs nodes of the last release and of this one side by side, while the drivers of both, and HTTP clients with
  * idempotency keys, transfer money. After each step, every kind of client must commit again.
  */
 abstract class UpgradeTestSupport {
@@ -53,12 +53,8 @@ abstract class UpgradeTestSupport {
     @BeforeEach
     void findReleases(@TempDir Path directory) {
         cluster = new ProcessCluster(directory);
-        oldJar = jarOf("previous-release");
+        oldJar = Oracles.folder("previous-release", "target/lightraft.jar", "lightraft.jar");
         newJar = NodeProcess.jar();
-    }
-
-    static Path jarOf(String release) {
-        return Oracles.folder(release, "target/lightraft.jar", "lightraft.jar");
     }
 
     @AfterEach
