@@ -81,6 +81,7 @@ paths:
         "200": { $ref: "#/components/responses/ResultsOrCsv" }
         "400": { $ref: "#/components/responses/BadRequest" }
         "503": { $ref: "#/components/responses/NotDone" }
+        "507": { $ref: "#/components/responses/NoRoom" }
     post:
       tags: [SQL]
       operationId: query
@@ -111,6 +112,7 @@ paths:
         "400": { $ref: "#/components/responses/BadRequest" }
         "413": { $ref: "#/components/responses/TooLong" }
         "503": { $ref: "#/components/responses/NotDone" }
+        "507": { $ref: "#/components/responses/NoRoom" }
   /db/request:
     post:
       tags: [SQL]
@@ -212,7 +214,11 @@ paths:
         - $ref: "#/components/parameters/redirect"
       responses:
         "200":
-          description: The database.
+          description: The database, always with its Content-Length.
+          headers:
+            Repr-Digest:
+              description: The SHA-256 of SQL text or of a compressed file, as in RFC 9530.
+              schema: { type: string }
           content:
             application/octet-stream: {}
             application/sql: {}

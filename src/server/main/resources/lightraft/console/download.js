@@ -19,6 +19,9 @@ export function downloadButton({ text, args, level }) {
       const response = await send(`db/query?excel&separator=${SEPARATOR}&level=${level}`, {
         method: 'POST', body: [[text, ...args.map(parameter)]], accept: 'text/csv'
       })
+      if (!response.headers.get('Content-Type')?.startsWith('text/csv')) {
+        throw new Error('the answer is not from a node, but from a proxy in front of it')
+      }
       const url = URL.createObjectURL(await response.blob().catch(lost))
       h('a', { href: url, download: 'result.csv' }).click()
       setTimeout(() => URL.revokeObjectURL(url), 60_000)

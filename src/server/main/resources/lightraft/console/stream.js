@@ -1,5 +1,5 @@
 // The way of statements to the node, and of their rows back. A transaction keeps its stream there until it ends.
-import { Refusal, ask, isDown, lost, send } from './console.js'
+import { NoAnswer, Refusal, ask, isDown, lost, send } from './console.js'
 import { isRead, tokens } from './text.js'
 
 /** How many rows come at once. */
@@ -33,6 +33,7 @@ export async function run(all, { skip = 0, signal }) {
       method: 'POST', body: { baton, batch: { steps } }, signal: ending.signal
     })
     const answers = []
+    let whole = false // a proxy may give a cut answer a proper end
     for await (const text of lines(response.body)) {
       const answer = answers.at(-1)
       if (!text.startsWith(ROW)) {
@@ -43,6 +44,8 @@ export async function run(all, { skip = 0, signal }) {
           answers[line.step] = { columns: line.cols, rows: [], more: false }
         } else if (line.type === 'step_end') {
           answer.changed = line.affected_row_count
+        } else if (line.type === 'replication_index') {
+          whole = true
         } else if (line.type === 'step_error' || line.type === 'error') {
           throw Object.assign(new Refusal(400, line.error.message), { step: line.step, answers: answers.slice(0, line.step ?? 0) })
         }
@@ -52,6 +55,7 @@ export async function run(all, { skip = 0, signal }) {
         if (!lasting && answers.length === all.length && isRead(all.at(-1).text)) {
           ending.abort()
           last = null
+          whole = true
           break
         }
       } else if (skip > 0) {
@@ -59,6 +63,9 @@ export async function run(all, { skip = 0, signal }) {
       } else {
         answer.rows.push(JSON.parse(text).row)
       }
+    }
+    if (!whole) {
+      throw new NoAnswer()
     }
     return answers
   } finally {

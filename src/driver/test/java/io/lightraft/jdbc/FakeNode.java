@@ -30,7 +30,7 @@ final class FakeNode implements AutoCloseable {
                         + "{\"type\":\"step_end\",\"affected_row_count\":1,\"last_insert_rowid\":null}\n",
                 "{\"type\":\"step_begin\",\"step\":1,\"cols\":[]}\n"
                         + "{\"type\":\"step_end\",\"affected_row_count\":1,\"last_insert_rowid\":null}\n",
-                ""),
+                "{\"type\":\"replication_index\",\"replication_index\":null}\n"),
         FRAMES("C\0\0K\2\0", "C\2\0K\2\0", "Z\1\0\0");
 
         private final String firstStep;

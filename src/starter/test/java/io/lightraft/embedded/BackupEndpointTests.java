@@ -62,6 +62,7 @@ class BackupEndpointTests {
                     HttpRequest.newBuilder(backup).header("Range", "bytes=100-").build();
             HttpResponse<byte[]> answer = HttpClient.newHttpClient().send(rest, BodyHandlers.ofByteArray());
             assertThat(answer.statusCode()).isEqualTo(200);
+            assertThat(answer.headers().firstValueAsLong("Content-Length")).hasValue(answer.body().length);
             assertThat(new String(answer.body(), 0, 15, UTF_8)).isEqualTo("SQLite format 3");
         }
     }

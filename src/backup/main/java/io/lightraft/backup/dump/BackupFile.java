@@ -9,25 +9,39 @@ import io.lightraft.sql.connection.SqliteConnections;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.sql.SQLException;
-import java.util.UUID;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConnection;
 
-/** Writes a backup to a file. An older backup with the same name stays in place until the new one is complete. */
+/**
+ * Writes a backup to a file. An older backup with the same name stays in place until the new one is complete, and passes
+ * on its permissions. A new file is readable only by its owner.
+ */
 public final class BackupFile {
 
     private static final int WHOLE_FILE = -1;
 
+    /** Writes a backup, and throws unless it was the whole one. */
+    public interface Content {
+        void writeTo(OutputStream out) throws IOException;
+    }
+
     private BackupFile() {}
 
     public static void write(InputStream body, Path name) throws IOException {
+        write(name, body::transferTo);
+    }
+
+    public static void write(Path name, Content content) throws IOException {
         Path file = Files.exists(name) ? name.toRealPath() : name;
         if (Files.exists(file) && !Files.isRegularFile(file)) { // a pipe, say
             try (OutputStream out = Files.newOutputStream(file)) {
-                body.transferTo(out);
+                content.writeTo(out);
             }
             return;
         }
@@ -35,11 +49,13 @@ public final class BackupFile {
         if (folder != null && !Files.isDirectory(folder)) {
             throw new IOException("no such directory: " + folder);
         }
-        // A unique name, because another backup to the same file may be running.
-        Path unfinished = Path.of(file + "." + UUID.randomUUID() + ".part");
+        // A unique name, because another backup to the same file may be running. Only its owner can read it.
+        Path unfinished = Files.createTempFile(Disks.directoryOf(file), file.getFileName() + ".", ".part");
         unfinished.toFile().deleteOnExit(); // finally doesn't run on a signal
         try {
-            LargeFiles.copy(body, unfinished);
+            try (OutputStream out = LargeFiles.syncing(Files.newOutputStream(unfinished), unfinished)) {
+                content.writeTo(out);
+            }
             boolean replaces = DatabaseSnapshot.isDatabase(file)
                     && DatabaseSnapshot.isDatabase(unfinished)
                     && !file.toString().contains("?"); // the driver reads options after a "?"
@@ -97,7 +113,23 @@ public final class BackupFile {
 
     private static void move(Path unfinished, Path file) throws IOException {
         Disks.sync(unfinished);
+        keepPermissions(file, unfinished);
         DatabaseCopies.deleteJournals(file); // SQLite would apply them to the new file
         Disks.rename(unfinished, file);
+    }
+
+    private static void keepPermissions(Path old, Path replacement) throws IOException {
+        PosixFileAttributeView view = Files.getFileAttributeView(replacement, PosixFileAttributeView.class);
+        if (view == null || !Files.exists(old)) {
+            return;
+        }
+        PosixFileAttributes before = Files.readAttributes(old, PosixFileAttributes.class);
+        try {
+            view.setGroup(before.group());
+            view.setPermissions(before.permissions());
+            view.setOwner(before.owner());
+        } catch (FileSystemException notAllowed) {
+            // The group comes first, so that its permissions never go to another one. Only root can set the owner.
+        }
     }
 }

@@ -9,13 +9,17 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,6 +50,19 @@ class BackupFileTests {
 
         assertThatThrownBy(() -> BackupFile.write(new ByteArrayInputStream(today), missing.resolve("copy.db")))
                 .hasMessageEndingWith("no such directory: " + missing);
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void aNewFileIsPrivateAndAnOldOneKeepsItsPermissions() throws IOException {
+        BackupFile.write(file, out -> out.write('a'));
+        assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
+
+        for (String mode : List.of("rw-------", "rw-r-----", "r--------")) {
+            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(mode));
+            BackupFile.write(file, out -> out.write('b'));
+            assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString(mode));
+        }
     }
 
     private static Connection open(Path file) throws SQLException {

@@ -25,8 +25,6 @@ import picocli.CommandLine.Option;
         })
 public final class BackupCommand extends FileCommand {
 
-    private static final String BINARY = "/db/backup?fmt=binary";
-
     @Option(
             names = "--plain",
             description =
@@ -39,9 +37,10 @@ public final class BackupCommand extends FileCommand {
             writePlain(node, file);
             return;
         }
-        String path = isText(file) ? "/db/backup?fmt=sql" : BINARY;
-        try (NodeResponse response = node.download(isPacked(file) ? path + "&compress" : path)) {
-            BackupFile.write(body(response), file);
+        BackupDownload download = new BackupDownload(isText(file), isPacked(file));
+        try (NodeResponse response = node.download(download.path())) {
+            InputStream body = body(response);
+            BackupFile.write(file, target -> download.copy(response, body, target));
         }
     }
 
@@ -49,9 +48,9 @@ public final class BackupCommand extends FileCommand {
         Path copy = temporaryFile();
         Path encoded = temporaryFile();
         try {
-            try (NodeResponse response = node.download(BINARY);
+            try (NodeResponse response = node.download(BackupDownload.FILE.path());
                     OutputStream download = Files.newOutputStream(copy)) {
-                body(response).transferTo(download);
+                BackupDownload.FILE.copy(response, body(response), download);
             }
             List<String> notes = PlainDatabase.convert(copy);
             boolean needsEncoding = isText(file) || isPacked(file);

@@ -15,6 +15,7 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -42,6 +43,8 @@ final class ImportUpload {
         try (content;
                 NodeResponse response = node.upload(url, content, bytes)) {
             answer = response.isOk() ? lastLine(response, progress) : refusal(response);
+        } catch (JacksonException e) {
+            throw OutcomeUnknownException.ofForeignResponse(e);
         } catch (IOException e) {
             if (!content.isComplete()) {
                 throw e; // a node never imports an incomplete upload
@@ -57,6 +60,9 @@ final class ImportUpload {
             throw error.cause() == ErrorCause.OUTCOME_UNKNOWN
                     ? new OutcomeUnknownException(error.message(), null)
                     : new IOException(error.message());
+        }
+        if (!answer.has("tables")) {
+            throw OutcomeUnknownException.ofForeignResponse(null);
         }
         return answer;
     }

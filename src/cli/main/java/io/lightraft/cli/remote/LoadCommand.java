@@ -4,11 +4,13 @@ import io.lightraft.backup.dump.DatabaseSnapshot;
 import io.lightraft.backup.dump.SqlDump;
 import io.lightraft.jdbc.hrana.NodeResponse;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -43,8 +45,7 @@ public final class LoadCommand extends FileCommand {
 
     private void load(Transfers node, Path file) throws IOException {
         try (NodeResponse response = upload(node, file)) {
-            JsonNode results =
-                    JsonMapper.shared().readTree(Transfers.body(response)).path("results");
+            JsonNode results = results(Transfers.body(response));
             JsonNode error = results.at("/0/error");
             if (!error.isMissingNode()) {
                 throw new IOException(error.asString());
@@ -52,6 +53,18 @@ public final class LoadCommand extends FileCommand {
             String notes = Objects.requireNonNullElse(response.header("Lightraft-Notes"), "[]");
             JsonMapper.shared().readTree(notes).forEach(note -> errors.println("note: " + note.asString()));
             results.at("/1/values").forEach(row -> report(row.path(0).asString()));
+        }
+    }
+
+    private static JsonNode results(InputStream body) throws IOException {
+        try {
+            JsonNode results = JsonMapper.shared().readTree(body).path("results");
+            if (results.isArray()) {
+                return results;
+            }
+            throw OutcomeUnknownException.ofForeignResponse(null);
+        } catch (JacksonException e) {
+            throw OutcomeUnknownException.ofForeignResponse(e);
         }
     }
 

@@ -10,6 +10,7 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -43,7 +44,7 @@ final class ReplaceWarning {
     private static Optional<List<String>> tables(Transfers node) {
         try {
             return Optional.of(ClusterSchema.read(new HttpQueries(node, QUERY_PATH), SchemaReader::tableNames));
-        } catch (IOException e) {
+        } catch (IOException | JacksonException e) {
             return Optional.empty();
         }
     }

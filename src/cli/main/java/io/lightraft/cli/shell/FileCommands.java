@@ -1,6 +1,11 @@
 package io.lightraft.cli.shell;
 
+import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import io.lightraft.backup.dump.BackupFile;
+import io.lightraft.cli.remote.BackupDownload;
 import io.lightraft.cli.remote.ImportCommand;
 import io.lightraft.cli.remote.ImportReport;
 import io.lightraft.cli.remote.Transfers;
@@ -15,11 +20,14 @@ import io.lightraft.sql.schema.ClusterSchema;
 import io.lightraft.sql.schema.SchemaObject;
 import java.io.BufferedWriter;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.OutputStreamWriter;
 import java.io.PrintStream;
 import java.io.Writer;
 import java.net.URLEncoder;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -94,8 +102,9 @@ final class FileCommands {
         }
         Path file = path(names.get(0));
         try (Transfers node = node();
-                NodeResponse response = node.download("/db/backup")) {
-            BackupFile.write(Transfers.body(response), file);
+                NodeResponse response = node.download(BackupDownload.FILE.path())) {
+            InputStream body = Transfers.body(response);
+            BackupFile.write(file, target -> BackupDownload.FILE.copy(response, body, target));
         }
     }
 
@@ -106,9 +115,14 @@ final class FileCommands {
         String tables = patterns.isEmpty()
                 ? ""
                 : "&tables=" + URLEncoder.encode(String.join(",", tablesLike(patterns)), StandardCharsets.UTF_8);
-        try (Transfers node = node();
-                NodeResponse response = node.download("/db/backup?fmt=sql" + tables)) {
-            new InputStreamReader(Transfers.body(response), StandardCharsets.UTF_8).transferTo(out);
+        // A file holds it until it is known to be whole, as the output may be piped into another database.
+        try (FileChannel dump =
+                FileChannel.open(Files.createTempFile("lightraft-dump-", ""), READ, WRITE, DELETE_ON_CLOSE)) {
+            try (Transfers node = node();
+                    NodeResponse response = node.download(BackupDownload.SQL.path() + tables)) {
+                BackupDownload.SQL.copy(response, Transfers.body(response), Channels.newOutputStream(dump));
+            }
+            new InputStreamReader(Channels.newInputStream(dump.position(0)), StandardCharsets.UTF_8).transferTo(out);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.lightraft.jdbc.hrana;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -20,6 +21,9 @@ final class JsonReply extends ReplyReader {
     private final Call call;
     private final int probeStep;
 
+    /** Whether the last line has come. A proxy may give a cut reply a proper end. */
+    private boolean isWhole;
+
     /** @param probeStep the step that the encoding has added, to learn whether a transaction is open */
     JsonReply(NetworkStream stream, NodeSocket socket, InputStream body, int probeStep, Call call) throws IOException {
         super(stream, call);
@@ -34,9 +38,13 @@ final class JsonReply extends ReplyReader {
     @Override
     protected Part readPart() throws IOException {
         if (!json.hasMore()) {
+            if (!isWhole) {
+                throw new EOFException("the reply is incomplete");
+            }
             return Part.END_OF_REPLY;
         }
         String type = readFields();
+        isWhole = type.equals("replication_index");
         if (type.equals("error")) {
             throw new RefusedException(error == null ? NO_REASON : error);
         }

@@ -12,11 +12,14 @@ import io.lightraft.server.parameter.Parameter;
 import io.lightraft.server.parameter.Parameters;
 import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.ReadOptions;
+import io.lightraft.sql.command.Sha256;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.security.MessageDigest;
+import java.util.Base64;
 import java.util.List;
 import java.util.zip.GZIPOutputStream;
 import org.springframework.util.StringUtils;
@@ -50,17 +53,54 @@ record BackupEndpoint(Backups backups, String defaultFormat) implements ApiHandl
         try (Backup backup = take(new ReadOptions(level, null, timeout(query)), query.isOn(VACUUM))) {
             LoginGuard.checkAgain(request); // the copy may be from after its user's removal
             response.setContentType(text && !packed ? "application/sql" : "application/octet-stream");
-            if (!text && !packed) {
-                response.setContentLengthLong(backup.bytes());
-            }
-            OutputStream out = new BufferedOutputStream(response.getOutputStream(), BUFFER_BYTES);
-            OutputStream content = packed ? new GZIPOutputStream(out, BUFFER_BYTES) : out;
-            if (text) {
-                backup.writeSqlTo(content, tables);
+            if (text || packed) {
+                send(response, out -> encode(backup, text, tables, packed, out));
             } else {
-                backup.writeTo(content);
+                response.setContentLengthLong(backup.bytes());
+                backup.writeTo(response.getOutputStream());
             }
-            content.close(); // not closed after a failure, so that the client sees that the end is missing
+        }
+    }
+
+    private static void encode(Backup backup, boolean text, List<String> tables, boolean packed, OutputStream out)
+            throws IOException {
+        OutputStream content =
+                new BufferedOutputStream(packed ? new GZIPOutputStream(out, BUFFER_BYTES) : out, BUFFER_BYTES);
+        if (text) {
+            backup.writeSqlTo(content, tables);
+        } else {
+            backup.writeTo(content);
+        }
+        content.close(); // not after a failure, which would give gzip its proper end
+    }
+
+    /**
+     * Sends a body with its length and digest, by which a client can tell that it is whole. The body is written twice,
+     * first only to measure it: a file for it would need the space of one more database.
+     */
+    private static void send(HttpServletResponse response, SpooledReply.Body body) throws IOException {
+        Measure measure = new Measure();
+        body.writeTo(measure);
+        response.setContentLengthLong(measure.length);
+        response.setHeader(
+                "Repr-Digest", "sha-256=:" + Base64.getEncoder().encodeToString(measure.sha256.digest()) + ":");
+        body.writeTo(response.getOutputStream());
+    }
+
+    private static final class Measure extends OutputStream {
+
+        private final MessageDigest sha256 = Sha256.begin();
+        private long length;
+
+        @Override
+        public void write(int one) {
+            write(new byte[] {(byte) one}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int count) {
+            sha256.update(bytes, offset, count);
+            length += count;
         }
     }
 

@@ -1,6 +1,5 @@
 package io.lightraft.server.http;
 
-import io.lightraft.node.api.ReplicaException;
 import io.lightraft.server.format.OutputFormat;
 import io.lightraft.server.format.OutputMode;
 import io.lightraft.server.format.RowWriter;
@@ -14,9 +13,11 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.BufferedWriter;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -24,8 +25,8 @@ import org.springframework.http.InvalidMediaTypeException;
 import org.springframework.http.MediaType;
 
 /**
- * Answers a query with CSV. CSV has no place for an error. So a failure becomes a status while nothing has been sent, and
- * later cuts the connection, so that no client takes a part of the rows for all of them.
+ * Answers a query with CSV. CSV has neither an end nor a place for an error. So it is sent only once it is complete, and
+ * any failure becomes a status.
  */
 final class CsvReply implements ResultSink {
 
@@ -42,7 +43,7 @@ final class CsvReply implements ResultSink {
     private @Nullable RowWriter rows;
     private @Nullable HttpError failure;
 
-    private CsvReply(Arguments query, HttpServletResponse response) throws IOException {
+    private CsvReply(Arguments query, OutputStream body) {
         format.mode(query.isOn(EXCEL) ? OutputMode.EXCEL : OutputMode.CSV, query.isOn(EXACT));
         format.headers(!query.isOn(NO_HEADERS));
         format.lineEnd("\r\n");
@@ -50,7 +51,7 @@ final class CsvReply implements ResultSink {
         if (separator != null) {
             format.separator(separator);
         }
-        out = new BufferedWriter(new OutputStreamWriter(response.getOutputStream(), StandardCharsets.UTF_8));
+        out = new BufferedWriter(new OutputStreamWriter(body, StandardCharsets.UTF_8));
     }
 
     /** Whether the client names CSV in its Accept header, and prefers it to JSON. */
@@ -83,21 +84,18 @@ final class CsvReply implements ResultSink {
                 .orElse(0);
     }
 
-    static void send(Arguments query, HttpServletResponse response, Replies.Work work) throws IOException {
-        CsvReply reply = new CsvReply(query, response);
+    /** @param directory where a long result waits until it is complete */
+    static void send(Arguments query, HttpServletResponse response, Path directory, Replies.Work work)
+            throws IOException {
         response.setContentType("text/csv; charset=utf-8");
-        try {
+        SpooledReply.send(response, directory, body -> {
+            CsvReply reply = new CsvReply(query, body);
             work.run(reply);
             if (reply.failure != null) {
                 throw reply.failure;
             }
-        } catch (HttpError | ReplicaException e) {
-            if (response.isCommitted()) {
-                throw new IOException("the query failed after rows were sent: " + e.getMessage(), e);
-            }
-            throw e;
-        }
-        reply.out.close();
+            reply.out.flush();
+        });
     }
 
     @Override

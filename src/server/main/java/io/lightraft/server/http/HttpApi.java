@@ -31,7 +31,7 @@ public final class HttpApi {
             ClientWatch clients,
             Backups backups,
             Loads loads) {
-        SqlEndpoints sql = new SqlEndpoints(engine, new RequestBody(bodies), clients);
+        SqlEndpoints sql = new SqlEndpoints(engine, new RequestBody(bodies), clients, backups.directory());
         NodeEndpoints nodes = new NodeEndpoints(status, engine);
         ReadyEndpoints ready = new ReadyEndpoints(status, engine);
         return List.of(

@@ -12,6 +12,7 @@ import io.lightraft.sql.command.StatementResult.Failed;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,6 +21,8 @@ final class Replies {
 
     /** The header with the code of an error that a status reports. */
     static final String CODE_HEADER = "Lightraft-Error-Code";
+
+    private static final String JSON = "application/json; charset=utf-8";
 
     private static final Logger log = LoggerFactory.getLogger(Replies.class);
 
@@ -36,7 +39,18 @@ final class Replies {
      */
     static void results(HttpServletResponse response, ReplyFormat format, ResultWriter.Kind kind, Work work)
             throws IOException {
-        ResultWriter results = writer(response, format, kind);
+        run(work, writer(response, format, kind), response);
+    }
+
+    /** Like {@link #results}, but sends them only when they are complete, with their length. */
+    static void spooledResults(
+            HttpServletResponse response, Path directory, ReplyFormat format, ResultWriter.Kind kind, Work work)
+            throws IOException {
+        response.setContentType(JSON);
+        SpooledReply.send(response, directory, body -> run(work, new ResultWriter(body, format, kind), response));
+    }
+
+    private static void run(Work work, ResultWriter results, HttpServletResponse response) throws IOException {
         try {
             work.run(results);
             results.finish(null);
@@ -58,7 +72,7 @@ final class Replies {
 
     static ResultWriter writer(HttpServletResponse response, ReplyFormat format, ResultWriter.Kind kind)
             throws IOException {
-        response.setContentType("application/json; charset=utf-8");
+        response.setContentType(JSON);
         return new ResultWriter(response.getOutputStream(), format, kind);
     }
 

@@ -11,6 +11,7 @@ import io.lightraft.node.api.ReplicaException;
 import io.lightraft.server.ClientWatch;
 import io.lightraft.server.RequestMemory;
 import io.lightraft.server.access.User;
+import io.lightraft.server.http.result.ReplyFormat;
 import io.lightraft.server.http.result.ResultWriter;
 import io.lightraft.server.parameter.Arguments;
 import io.lightraft.server.parameter.Parameter;
@@ -30,6 +31,7 @@ import io.lightraft.sql.plan.ParsedRequest;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -106,11 +108,15 @@ final class SqlEndpoints {
     private final SqlEngine engine;
     private final RequestBody body;
     private final ClientWatch clients;
+
+    /** Where long results wait until they are complete. */
+    private final Path spool;
     /** The last sequence number given to a {@code queue} request. The numbers increase, also across restarts. */
     private final AtomicLong lastSequenceNumber =
             new AtomicLong(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()));
 
-    SqlEndpoints(SqlEngine engine, RequestBody body, ClientWatch clients) {
+    SqlEndpoints(SqlEngine engine, RequestBody body, ClientWatch clients, Path spool) {
+        this.spool = spool;
         this.clients = clients;
         this.engine = engine;
         this.body = body;
@@ -139,7 +145,7 @@ final class SqlEndpoints {
             response.addHeader("Vary", "Accept");
             ParsedRequest parsed = new ParsedRequest(statements);
             if (CsvReply.isWanted(request)) {
-                CsvReply.send(query, response, reading(parsed, request, query));
+                CsvReply.send(query, response, spool, reading(parsed, request, query));
             } else {
                 CsvReply.refuseOptions(query);
                 read(parsed, request, query, response);
@@ -166,7 +172,13 @@ final class SqlEndpoints {
             ParsedRequest statements, HttpServletRequest request, Arguments query, HttpServletResponse response)
             throws IOException {
         ResultWriter.Kind kind = isAtomic(query) ? ResultWriter.Kind.ATOMIC_READ : ResultWriter.Kind.READ;
-        Replies.results(response, CommonParameters.format(query), kind, reading(statements, request, query));
+        ReplyFormat format = CommonParameters.format(query);
+        Replies.Work work = reading(statements, request, query);
+        if (request.getProtocol().equals("HTTP/1.0")) { // it has no chunks, whose missing end would show a cut
+            Replies.spooledResults(response, spool, format, kind, work);
+        } else {
+            Replies.results(response, format, kind, work);
+        }
     }
 
     private Replies.Work reading(ParsedRequest statements, HttpServletRequest request, Arguments query) {

@@ -12,6 +12,8 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BackupEndpointTests extends HttpApiTestBase {
 
@@ -51,5 +53,15 @@ class BackupEndpointTests extends HttpApiTestBase {
         } finally {
             node.quorum = true;
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "?compress", "?fmt=sql", "?fmt=sql&compress"})
+    void hasItsLengthInEveryForm(String parameters) throws Exception {
+        execute("[\"CREATE TABLE t AS SELECT randomblob(80000) AS a\"]");
+
+        HttpResponse<byte[]> backup = backup(parameters);
+
+        assertThat(backup.headers().firstValueAsLong("Content-Length")).hasValue(backup.body().length);
     }
 }

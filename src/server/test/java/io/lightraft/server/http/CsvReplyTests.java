@@ -1,19 +1,19 @@
 package io.lightraft.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CsvReplyTests extends HttpApiTestBase {
+
+    private static final String COUNTING = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n)";
 
     private static final String QUERY = "SELECT -1.5 AS n, '=1+1' AS formula, '007' AS code, 'Zoë, Jr.' AS name";
 
@@ -59,14 +59,25 @@ class CsvReplyTests extends HttpApiTestBase {
     }
 
     @Test
-    void aFailureAfterManyRowsCutsTheConnection() {
-        String sql =
-                "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT json(iif(i < 50000, i, '{')) FROM n";
-        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/db/query"))
-                .header("Accept", "text/csv")
-                .POST(HttpRequest.BodyPublishers.ofString("[\"" + sql + "\"]"))
-                .build();
-        assertThatIOException()
-                .isThrownBy(() -> HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.discarding()));
+    void aFailureAfterManyRowsIsAStatusToo() throws IOException {
+        RawHttp.Reply reply = get("text/csv", COUNTING + " SELECT json(iif(i < 50000, i, '{')) FROM n", "");
+
+        assertThat(reply.status()).isEqualTo(400);
+        assertThat(reply.body()).contains("malformed JSON");
+    }
+
+    /** A proxy that speaks HTTP/1.0 has only the length to tell a cut reply by. */
+    @ParameterizedTest
+    @CsvSource({"text/csv, 3", "text/csv, 50000", "application/json, 3", "application/json, 50000"})
+    void aResultComesWithItsLengthAndLeavesNoFileBehind(String type, int rows) throws IOException {
+        String sql = COUNTING + " SELECT i FROM n LIMIT " + rows;
+
+        RawHttp.Reply reply = http.send("POST /db/query HTTP/1.0", "Accept: " + type + "\r\n", "[\"" + sql + "\"]");
+
+        assertThat(reply.header("Content-Length"))
+                .isEqualTo(String.valueOf(reply.body().length()));
+        assertThat(reply.body()).endsWith(rows + (type.equals("text/csv") ? "\r\n" : "]]}]}"));
+        await().untilAsserted(
+                        () -> assertThat(node.machine.file().getParent()).isDirectoryNotContaining("glob:**/reply-*"));
     }
 }

@@ -5,6 +5,8 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import org.springframework.core.io.InputStreamResource;
 import org.springframework.core.io.Resource;
+import org.springframework.web.context.request.RequestContextHolder;
+import org.springframework.web.context.request.ServletRequestAttributes;
 
 /** Streams the bytes of a backup. Closing the stream deletes the backup's file. */
 final class BackupStream extends FilterInputStream {
@@ -18,9 +20,14 @@ final class BackupStream extends FilterInputStream {
 
     /**
      * Wraps a backup in a plain InputStreamResource. For any other class Spring serves range requests, and each range
-     * would come from a different backup.
+     * would come from a different backup. Spring sends no length for that class, so it is set here: by it a client
+     * can tell a cut download from a whole one.
      */
     static Resource of(Backup backup) throws IOException {
+        if (RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes servlet
+                && servlet.getResponse() != null) {
+            servlet.getResponse().setContentLengthLong(backup.bytes());
+        }
         return new InputStreamResource(new BackupStream(backup));
     }
 
