@@ -116,7 +116,7 @@ final class FeedNodes implements AutoCloseable {
 
     private static IOException explain(NodeClient.ErrorResponse error) {
         if (error.status() == HTTP_NOT_FOUND) {
-            return new Refusal("the node has no change feed. Upgrade it");
+            return new Refusal("there is no change feed at this URL. Check its path, or upgrade the node");
         }
         String message = Objects.toString(error.getMessage(), "");
         return Refusal.ifPermanent(error.status(), message.isEmpty() ? "HTTP " + error.status() : message);

@@ -74,7 +74,7 @@ final class ImportUpload {
 
     private static @Nullable String reason(NodeResponse refusal) {
         if (refusal.status() == HTTP_NOT_FOUND) {
-            return "the node runs an older release that does not support this import. Upgrade all nodes, then retry.";
+            return "the URL has a wrong path, or the node runs an older release that does not support this import. Check the URL, or upgrade all nodes.";
         }
         try {
             byte[] body = refusal.body().readAllBytes();

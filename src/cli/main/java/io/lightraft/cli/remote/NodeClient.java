@@ -1,5 +1,8 @@
 package io.lightraft.cli.remote;
 
+import static java.net.HttpURLConnection.HTTP_BAD_REQUEST;
+import static java.net.HttpURLConnection.HTTP_MULT_CHOICE;
+
 import io.lightraft.common.HostPort;
 import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.hrana.ClusterAddress;
@@ -64,6 +67,11 @@ public final class NodeClient {
         return address;
     }
 
+    /** Returns the path of the user's URL, without a final slash. */
+    public String path() {
+        return transport.path();
+    }
+
     /** Returns the value of the Authorization header, or null if there is no login. */
     public @Nullable String authorization() {
         return authorization;
@@ -87,7 +95,8 @@ public final class NodeClient {
     private SingleNodeStream open(int connectMillis) {
         ClusterAddress.Host host = new ClusterAddress.Host(address.host(), address.port());
         return new SingleNodeStream(
-                new ClusterAddress(List.of(host), transport.tls(), authorization, connectMillis, null));
+                new ClusterAddress(List.of(host), transport.tls(), authorization, connectMillis, null)
+                        .below(transport.path()));
     }
 
     /** Returns a connection for uploads and downloads, which may take any time as long as the node is alive. */
@@ -165,7 +174,17 @@ public final class NodeClient {
         if (json != null && json.get("error") instanceof String message) {
             return new ErrorResponse(status, message);
         }
-        return new ErrorResponse(status, new String(body, StandardCharsets.UTF_8).strip());
+        String text = new String(body, StandardCharsets.UTF_8).strip();
+        if (status >= HTTP_MULT_CHOICE && status < HTTP_BAD_REQUEST) {
+            return new ErrorResponse(
+                    status, "HTTP " + status + ": a redirect is not followed. Give the URL that it leads to.");
+        }
+        // A node explains itself in a line of text, except for a path that it doesn't have.
+        return new ErrorResponse(
+                status,
+                text.isEmpty() || text.startsWith("<")
+                        ? "HTTP " + status + ". Check the URL and its path, and that the node is running."
+                        : text);
     }
 
     private static @Nullable Map<?, ?> parseObject(byte[] body) {

@@ -99,11 +99,12 @@ public final class NodeFinder {
     }
 
     /**
-     * The members' addresses count only if the user has given one of them. Through a tunnel or a mapped port, they might
-     * lead to another cluster, which would get the login.
+     * The members' addresses count only if the user has given one of them. Through a tunnel, a mapped port or a path,
+     * they might lead to another cluster, which would get the login.
      */
     private List<HostPort> knownAddresses() {
-        boolean direct = members.stream().anyMatch(member -> seeds.stream().anyMatch(seed -> isSame(seed, member)));
+        boolean direct = current.path().isEmpty()
+                && members.stream().anyMatch(member -> seeds.stream().anyMatch(seed -> isSame(seed, member)));
         List<HostPort> known = new ArrayList<>(direct ? members : List.of());
         known.addAll(seeds);
         return known;

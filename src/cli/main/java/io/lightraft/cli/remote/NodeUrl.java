@@ -13,10 +13,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The URL of a node's http port.
  *
+ * @param path without a final slash, so empty if the URL has none
  * @param user empty if the URL has none
  * @param password empty if the URL has none
  */
-record NodeUrl(boolean https, HostPort address, String user, String password) {
+record NodeUrl(boolean https, HostPort address, String path, String user, String password) {
 
     /** A login must escape the characters that delimit a URL. A lenient parser might take a part of it for the host. */
     private static final Pattern URL = Pattern.compile("""
@@ -24,11 +25,11 @@ record NodeUrl(boolean https, HostPort address, String user, String password) {
             (?:(?<login>(?:[^\\s@/\\\\?\\#%]|%\\p{XDigit}{2})*+)@)?
             (?:\\[(?<ipv6>[\\p{XDigit}:.]+)]|(?<name>[^\\s@/\\\\?\\#%:\\[\\]]+))
             (?::(?<port>\\d{1,5}))?
-            (?:[/?\\#][^@]*)?
+            (?<path>/(?:[\\w/.~!$&'()*+,;=:-]|%\\p{XDigit}{2})*+)?
             """, Pattern.COMMENTS | Pattern.CASE_INSENSITIVE);
 
     /**
-     * Parses a URL, or returns null if it is invalid. A path is ignored.
+     * Parses a URL, or returns null if it is invalid, or has a query or a fragment, which nothing would follow.
      *
      * @param httpsByDefault whether a URL without a scheme means https
      */
@@ -49,6 +50,7 @@ record NodeUrl(boolean https, HostPort address, String user, String password) {
         return new NodeUrl(
                 https,
                 new HostPort(host.toLowerCase(Locale.ROOT), port),
+                Objects.requireNonNullElse(url.group("path"), "").replaceFirst("/+$", ""),
                 decode(login[0]),
                 login.length == 2 ? decode(login[1]) : "");
     }
@@ -75,6 +77,6 @@ record NodeUrl(boolean https, HostPort address, String user, String password) {
     /** Leaves out the login. */
     @Override
     public String toString() {
-        return (https ? "https://" : "http://") + address;
+        return (https ? "https://" : "http://") + address + path;
     }
 }

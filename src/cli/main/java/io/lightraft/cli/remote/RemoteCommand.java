@@ -57,10 +57,11 @@ public abstract class RemoteCommand extends Subcommand {
         NodeUrl url = NodeUrl.parse(text, ca != null);
         if (url == null) {
             throw new IOException(
-                    "invalid URL for " + addresses + ". If it contains a password, use --password-file FILE instead");
+                    "invalid URL for " + addresses
+                            + ". It may have a path, but no ? or #. If it contains a password, use --password-file FILE instead");
         }
         String authorization = url.hasLogin() ? logIn(url.user(), url.password()) : logInAsAdmin();
-        return NodeFinder.start(List.of(url.address()), new Transport(url.https(), ca), authorization);
+        return NodeFinder.start(List.of(url.address()), new Transport(url.https(), ca, url.path()), authorization);
     }
 
     private NodeFinder connectToCluster(ClusterConfig cluster) throws IOException {

@@ -47,7 +47,7 @@ public final class SqlCommand extends RemoteCommand {
     private static final String WRONG_LOGIN = "wrong name or password";
     /** Tells a URL from SQL: it has a scheme, or is localhost, an IP address, or a host with a port. */
     private static final Pattern URL = Pattern.compile(
-            "(?is)[a-z]+://.*|(\\S*@)?(localhost|\\d+(\\.\\d+){3}|\\w[\\w.-]*:\\d+|\\[[\\p{XDigit}:.]+](:\\d+)?)/?");
+            "(?is)[a-z]+://.*|(\\S*@)?(localhost|\\d+(\\.\\d+){3}|\\w[\\w.-]*:\\d+|\\[[\\p{XDigit}:.]+](:\\d+)?)([/?#]\\S*)?");
 
     @Parameters(
             paramLabel = "[URL] [SQL...]",
@@ -195,7 +195,7 @@ public final class SqlCommand extends RemoteCommand {
 
     private static IOException loginNeeded(ClusterConnection connection) {
         return new IOException("the cluster needs a login. Put the user in the URL, as in http://ann@"
-                + connection.address() + ", and pass --password-file FILE");
+                + connection.address() + connection.node().path() + ", and pass --password-file FILE");
     }
 
     private static Writer writer(OutputStream stream) {

@@ -17,18 +17,18 @@ class NodeUrlTests {
         "http://db:4001/, true, http://db:4001",
         "HTTPS://DB.example.com, false, https://db.example.com:443",
         "my_db, false, http://my_db:80",
-        "[::1]:4001/console?x#y, false, http://[::1]:4001",
+        "[::1]:4001/db/Staging%201/, false, http://[::1]:4001/db/Staging%201",
         "bücher.example:1, false, http://xn--bcher-kva.example:1",
         "ann:secret@db:4001, false, http://db:4001"
     })
-    void findsSchemeHostAndPort(String text, boolean httpsByDefault, String url) {
+    void findsSchemeHostPortAndPath(String text, boolean httpsByDefault, String url) {
         assertThat(NodeUrl.parse(text, httpsByDefault)).hasToString(url);
     }
 
     @Test
     void decodesTheLogin() {
         assertThat(NodeUrl.parse("http://ann%40shop:a+b:c%20%C3%BC@db:1", false))
-                .isEqualTo(new NodeUrl(false, new HostPort("db", 1), "ann@shop", "a+b:c ü"));
+                .isEqualTo(new NodeUrl(false, new HostPort("db", 1), "", "ann@shop", "a+b:c ü"));
     }
 
     @ParameterizedTest
@@ -41,6 +41,9 @@ class NodeUrlTests {
                 "db:x",
                 "[::1",
                 "a b",
+                "db/a b",
+                "db/?level=none",
+                "db/console/#sql",
                 "ann:1/x@db",
                 "ann:a@b@db",
                 "ann:50%@db"

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param local a node in this process, which is used without a network connection, or null
  * @param upgrades whether to try to switch each socket from HTTP to binary frames
  * @param application the name by which operators know the client; empty for none
+ * @param path what comes before the path of each request, such as {@code /staging} behind a proxy; usually empty
  */
 public record ClusterAddress(
         List<Host> hosts,
@@ -21,7 +22,8 @@ public record ClusterAddress(
         int connectMillis,
         @Nullable LocalNode local,
         boolean upgrades,
-        String application) {
+        String application,
+        String path) {
 
     public ClusterAddress {
         hosts = List.copyOf(hosts);
@@ -33,7 +35,12 @@ public record ClusterAddress(
             @Nullable String authorization,
             int connectMillis,
             @Nullable LocalNode local) {
-        this(hosts, tls, authorization, connectMillis, local, true, "");
+        this(hosts, tls, authorization, connectMillis, local, true, "", "");
+    }
+
+    /** Returns the same cluster, reached below a path. */
+    public ClusterAddress below(String prefix) {
+        return new ClusterAddress(hosts, tls, authorization, connectMillis, local, upgrades, application, prefix);
     }
 
     /**

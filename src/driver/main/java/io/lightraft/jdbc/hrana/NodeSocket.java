@@ -46,8 +46,8 @@ final class NodeSocket implements Closeable {
     private final SocketOutput output;
     private final LineInput in;
 
-    /** What comes before the path in a request line; empty unless a proxy forwards the request. */
-    private final String origin;
+    /** What comes before the path in a request line: the origin if a proxy forwards the request, and the URL's path. */
+    private final String prefix;
 
     /** The end of the request line, and the headers that all requests have. */
     private final String commonHead;
@@ -66,7 +66,7 @@ final class NodeSocket implements Closeable {
         output = new SocketOutput(sockets.socket().getOutputStream(), watch);
         in = new LineInput(input, BUFFER_BYTES);
         ClusterAddress.Host host = new ClusterAddress.Host(node.getHostString(), node.getPort());
-        origin = route.proxyForwardsRequests() ? "http://" + host : "";
+        prefix = (route.proxyForwardsRequests() ? "http://" + host : "") + route.cluster.path();
         String login = route.cluster.authorization();
         String application = URLEncoder.encode(route.cluster.application(), StandardCharsets.UTF_8);
         commonHead = " HTTP/1.1\r\nHost: " + host + "\r\nLightraft-Client: jdbc\r\n"
@@ -226,7 +226,7 @@ final class NodeSocket implements Closeable {
     }
 
     private String head(String method, String path, String headers) {
-        return method + " " + origin + path + commonHead + headers + "\r\n";
+        return method + " " + prefix + path + commonHead + headers + "\r\n";
     }
 
     private NodeResponse exchange(String method, String path, String headers, byte[] body, Deadline deadline)

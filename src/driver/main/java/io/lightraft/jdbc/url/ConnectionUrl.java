@@ -86,7 +86,8 @@ public final class ConnectionUrl {
                 (int) number(Property.CONNECT_TIMEOUT),
                 local,
                 upgrades,
-                applicationName());
+                applicationName(),
+                "");
     }
 
     private void implyPostgresql() throws SQLException {
