@@ -65,6 +65,7 @@ public final class RpcListener implements AutoCloseable {
         }
         // No error pages: an error is only a status.
         ((StandardHost) server.context().getParent()).setErrorReportValveClass(null);
+        server.context().getPipeline().addValve(new NoBrowsersValve());
         server.add(RaftStreamServlet.PATH, new RaftStreamServlet(transport));
         server.add(RaftSnapshotServlet.PATH, new RaftSnapshotServlet(transport, snapshots));
 

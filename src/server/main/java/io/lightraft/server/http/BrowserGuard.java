@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +26,8 @@ import org.springframework.web.cors.DefaultCorsProcessor;
  *
  * <ul>
  * <li>{@code Origin}, on every request that could write, or whose answer the page could read;
- * <li>{@code Sec-Fetch-Mode}, on requests for what a page embeds as an image or a script;
+ * <li>{@code Sec-Fetch-Site} or {@code Referer}, on what a page embeds or links to. The page can't read that answer, but
+ *     can time a query. Over plain HTTP to another machine, it can make a browser send neither;
  * <li>{@code Host}, which has the page's own host name if that name was pointed at this node (DNS rebinding). The
  *     browser then treats both as one site. An IP address can't be abused that way.
  * </ul>
@@ -36,6 +38,8 @@ import org.springframework.web.cors.DefaultCorsProcessor;
 public final class BrowserGuard {
 
     private static final Pattern ADDRESS = Pattern.compile("[0-9.]*|\\[.*");
+    private static final Pattern ORIGIN_OF_URL = Pattern.compile("[a-z]+://[^/?#]+");
+    private static final String FETCH_SITE = "Sec-Fetch-Site";
     private static final Duration PREFLIGHT_LIFETIME = Duration.ofHours(1);
 
     private final Set<String> hosts;
@@ -94,8 +98,49 @@ public final class BrowserGuard {
     }
 
     private static boolean isEmbeddedElsewhere(HttpServletRequest request) {
-        return "no-cors".equals(request.getHeader("Sec-Fetch-Mode"))
-                && !"same-origin".equals(request.getHeader("Sec-Fetch-Site"));
+        String site = request.getHeader(FETCH_SITE);
+        String destination = request.getHeader("Sec-Fetch-Dest");
+        boolean isFramed = site != null && destination != null && !destination.equals("document");
+        return (isFramed || "no-cors".equals(request.getHeader("Sec-Fetch-Mode"))) && !"same-origin".equals(site);
+    }
+
+    /**
+     * Whether a request that was {@linkplain #admits admitted} may also reach data, which a link from another site may not.
+     * If not, it has already been answered.
+     */
+    boolean admitsToData(HttpServletRequest request, HttpServletResponse response) throws IOException {
+        if (request.getHeader("Origin") != null || !mayComeFromAnotherSite(request)) {
+            return true;
+        }
+        refuse(
+                response,
+                "another site may have made the browser send this request. Use the console or a program such as curl, or"
+                        + " add the site to " + howTo.originsSetting() + ".");
+        return false;
+    }
+
+    private boolean mayComeFromAnotherSite(HttpServletRequest request) {
+        String site = request.getHeader(FETCH_SITE);
+        // Another site's script can send this header only after asking, and then has an Origin.
+        if ("same-origin".equals(site) || LoginGuard.isFromScript(request)) {
+            return false;
+        }
+        if ("none".equals(site)) { // the user has typed the address, or a page has asked to load it in advance
+            return request.getHeader("Sec-Purpose") != null;
+        }
+        String referer = request.getHeader("Referer");
+        if (referer != null) {
+            Matcher origin = ORIGIN_OF_URL.matcher(referer);
+            return !origin.lookingAt()
+                    || !(isOwn(origin.group(), request) || allowed.checkOrigin(origin.group()) != null);
+        }
+        return site != null || isBrowser(request);
+    }
+
+    /** Some programs, such as PowerShell, call themselves Mozilla too, but they have no language. */
+    private static boolean isBrowser(HttpServletRequest request) {
+        String agent = request.getHeader("User-Agent");
+        return agent != null && agent.startsWith("Mozilla/") && request.getHeader("Accept-Language") != null;
     }
 
     /**

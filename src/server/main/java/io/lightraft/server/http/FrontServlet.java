@@ -2,6 +2,7 @@ package io.lightraft.server.http;
 
 import io.lightraft.common.NodeId;
 import io.lightraft.server.access.Route;
+import io.lightraft.server.access.UserRole;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
@@ -53,7 +54,9 @@ final class FrontServlet extends HttpServlet {
         }
         for (Route route : routes) {
             if (route.matches(request)) {
-                if (logins.admits(request, response, route.role())) {
+                boolean hasData = route.role().includes(UserRole.READ);
+                if ((!hasData || guard.admitsToData(request, response))
+                        && logins.admits(request, response, route.role())) {
                     answer(route, request, response);
                 }
                 return;

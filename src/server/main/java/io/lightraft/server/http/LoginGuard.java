@@ -58,10 +58,14 @@ final class LoginGuard {
             response.setHeader("Retry-After", Integer.toString(refusal.retryAfterSeconds()));
         }
         boolean asksForLogin = refusal.status() == HttpServletResponse.SC_UNAUTHORIZED;
-        if (asksForLogin && !SCRIPT.equalsIgnoreCase(request.getHeader("X-Requested-With"))) {
+        if (asksForLogin && !isFromScript(request)) {
             response.setHeader("WWW-Authenticate", "Basic realm=\"lightraft\", charset=\"UTF-8\"");
         }
         Refusal.send(response, refusal.status(), refusal.code(), String.valueOf(refusal.getMessage()));
+    }
+
+    static boolean isFromScript(HttpServletRequest request) {
+        return SCRIPT.equalsIgnoreCase(request.getHeader("X-Requested-With"));
     }
 
     /** Logs the call with its raw path: a decoded path could contain spaces, and so fake another user's name. */

@@ -132,6 +132,31 @@ class BrowserGuardTests extends HttpApiTestBase {
         assertThat(statusFor("HTTP/1.1", "Host: db7.example:4001\r\n")).isEqualTo(200);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            403 | Sec-Fetch-Site: cross-site, Sec-Fetch-Mode: navigate, Sec-Fetch-Dest: iframe
+            403 | Sec-Fetch-Site: same-site, Sec-Fetch-Mode: navigate, Sec-Fetch-Dest: object
+            403 | Sec-Fetch-Site: cross-site, Sec-Fetch-Mode: navigate, Sec-Fetch-Dest: document
+            403 | Sec-Fetch-Site: none, Sec-Fetch-Mode: navigate, Sec-Fetch-Dest: document, Sec-Purpose: prefetch
+            403 | Referer: http://evil.example/
+            403 | Referer: https://app.example.evil.example/
+            403 | User-Agent: Mozilla/5.0, Accept-Language: en
+            403 | User-Agent: Mozilla/5.0, Accept-Language: en, X-Requested-With: com.example.android
+            200 | Sec-Fetch-Site: none, Sec-Fetch-Mode: navigate, Sec-Fetch-Dest: document
+            200 | Sec-Fetch-Site: same-origin, Sec-Fetch-Mode: cors, Sec-Fetch-Dest: empty
+            200 | Sec-Fetch-Site: cross-site, Sec-Fetch-Dest: document, Referer: https://app.example/reports
+            200 | User-Agent: Mozilla/5.0, Accept-Language: en, Referer: http://n/app
+            200 | User-Agent: Mozilla/5.0, Accept-Language: en, X-Requested-With: XMLHttpRequest
+            200 | User-Agent: Mozilla/5.0 WindowsPowerShell/5.1
+            200 | User-Agent: node, Accept-Language: *, Sec-Fetch-Mode: cors
+            """)
+    void noFrameLinkOrFormOfAnotherSiteRunsAQuery(int status, String headers) throws IOException {
+        RawHttp.Reply reply =
+                http.send("GET /db/query?q=SELECT%201 HTTP/1.1", headers.replace(", ", "\r\n") + "\r\n", "");
+
+        assertThat(reply.status()).as(reply.body()).isEqualTo(status);
+    }
+
     private int statusFor(String version, String host) throws IOException {
         return http.exchange("GET /readyz " + version + "\r\n" + host + "\r\n").status();
     }
