@@ -492,6 +492,20 @@ paths:
                   token: { type: string, description: "To be sent as Authorization: Bearer." }
                   expires: { type: string, format: date-time }
         default: { $ref: "#/components/responses/Problem" }
+    delete:
+      tags: [Cluster]
+      operationId: logout
+      x-role: metrics
+      summary: Revokes the token from POST /admin/login that the request is sent with.
+      parameters:
+        - $ref: "#/components/parameters/adminTimeout"
+      responses:
+        "200":
+          description: The token is no longer valid.
+          content:
+            application/json:
+              schema: { type: object }
+        default: { $ref: "#/components/responses/Problem" }
   /admin/members:
     get:
       tags: [Cluster]

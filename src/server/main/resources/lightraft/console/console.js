@@ -213,9 +213,23 @@ function logIn() {
   return login
 }
 
-function logOut() {
-  sessionStorage.clear()
-  location.reload()
+async function logOut() {
+  const forget = () => {
+    sessionStorage.clear()
+    location.reload()
+  }
+  try {
+    await (await import('./stream.js')).leave() // that needs the token
+    await send('admin/login?timeout=5s', { method: 'DELETE', authorization: `Bearer ${session.token}`, within: TIMEOUT_MILLIS.later })
+  } catch (e) {
+    if (e.status !== 401) { // with that, the token has already ended
+      return confirm({
+        title: 'Log out', button: 'Log out anyway', danger: true, act: forget,
+        text: `The login could not be revoked. ${sentence(e.message)} This browser can forget it, but a copy stays valid for up to eight hours.`
+      })
+    }
+  }
+  forget()
 }
 
 /** Names of fields stay as they are written. */

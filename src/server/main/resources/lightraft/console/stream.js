@@ -5,6 +5,8 @@ import { isRead, tokens } from './text.js'
 /** How many rows come at once. */
 export const ROWS = 1000
 
+const LEAVE_MILLIS = 3000
+
 /** How the line of a row begins. Most may be passed over, which takes no time unless they are parsed. */
 const ROW = '{"type":"row"'
 
@@ -89,10 +91,11 @@ async function settle(last, lasting) {
 }
 
 /** Others may want to write. */
-export function leave() {
+export async function leave() {
   if (baton) {
-    pipeline(baton, { type: 'close' }, true).catch(() => {})
+    const closing = pipeline(baton, { type: 'close' }, true).catch(() => {})
     baton = null
+    await Promise.race([closing, new Promise(resolve => setTimeout(resolve, LEAVE_MILLIS))])
   }
 }
 

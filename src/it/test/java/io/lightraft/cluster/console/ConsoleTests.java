@@ -241,8 +241,13 @@ class ConsoleTests extends ConsoleCluster {
             browser.see("#name").sendKeys("ann");
             browser.see("#password").sendKeys("new staple", Keys.ENTER);
             browser.see(".CodeMirror", "INSERT INTO seen");
+            assertThat(http.get("/admin/users", "Authorization", admin).text()).contains("console-");
             browser.press("Log out ann");
             browser.see(".login");
+            await().untilAsserted(() -> assertThat(http.get("/admin/users", "Authorization", admin)
+                            .json()
+                            .at("/users/0/tokens"))
+                    .isEmpty());
         } finally {
             http.delete("/admin/users/ann", admin);
             http.delete("/admin/users/root", admin);

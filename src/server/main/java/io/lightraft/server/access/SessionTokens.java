@@ -68,6 +68,29 @@ public final class SessionTokens {
         return new LoginSession(token, expires);
     }
 
+    /**
+     * Revokes a token that {@link #begin} has issued, and with which its user has just logged in.
+     *
+     * @throws ReplicaException if the token may still be valid
+     */
+    public void revoke(String token, Duration timeout) {
+        if (!token.startsWith(PREFIX)) {
+            throw new ReplicaException.Rejected(
+                    "this token is not from /admin/login. Nothing was changed; remove it with"
+                            + " DELETE /admin/users/NAME/tokens/ID.");
+        }
+        String id = token.substring(0, token.indexOf('.'));
+        boolean isOnlyHere = own.remove(id) != null && !users.tokens().containsKey(id);
+        try {
+            users.register(
+                    id, null, isOnlyHere ? TIMEOUT : timeout); // storing it may have timed out, and still succeed
+        } catch (ReplicaException e) {
+            if (!isOnlyHere) {
+                throw e;
+            }
+        }
+    }
+
     /** Removes all tokens of a user whose password has changed. */
     void end(String name, Duration timeout) {
         newestFirst(name).forEach(session -> users.register(session.getKey(), null, timeout));

@@ -29,6 +29,7 @@ final class AdminCalls {
             call(GET, "slow", (node, request) -> node.view().slowStatements()).actuator("slow"),
             call(GET, "statements", (node, request) -> node.view().statements()).actuator("statements"),
             call(POST, "login", LoginAction::login),
+            call(DELETE, "login", LoginAction::logOut),
             // Members
             call(GET, "members", (node, request) -> node.admin().members()),
             changingMembers(POST, "members", request -> MemberRequest.add(MemberBodies.node(request.json())))

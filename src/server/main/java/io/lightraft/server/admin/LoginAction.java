@@ -4,13 +4,16 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.lightraft.server.access.SessionTokens;
 import io.lightraft.server.access.User;
 import io.lightraft.server.access.UserRole;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.server.ResponseStatusException;
 
-/** The action of {@code /admin/login}, which gives the console a token for eight hours. Other programs may use it, too. */
+/** The actions of {@code /admin/login}, which gives the console a token for eight hours. Other programs may use it, too. */
 final class LoginAction {
+
+    private static final String BEARER = "Bearer ";
 
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record LoginResult(
@@ -34,6 +37,21 @@ final class LoginAction {
                 user.name(),
                 session.token(),
                 session.expires().toString());
+    }
+
+    /** Revokes the token that the request has logged in with. If the cluster has no users, there is none. */
+    static Object logOut(AdminNode node, AdminRequest request) {
+        if (User.of(request.http()) != null) {
+            String authorization = String.valueOf(request.http().getHeader(HttpHeaders.AUTHORIZATION));
+            if (!authorization.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
+                throw Problem.badRequest("send the token to revoke, as Authorization: Bearer TOKEN.");
+            }
+            node.users()
+                    .get()
+                    .sessionTokens()
+                    .revoke(authorization.substring(BEARER.length()).strip(), request.timeout());
+        }
+        return Map.of();
     }
 
     /** Refuses a login by token. Otherwise a leaked token would outlive its removal, in the tokens created with it. */

@@ -1,6 +1,7 @@
 package io.lightraft.server.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.server.access.Users.UserDescription;
@@ -38,6 +39,22 @@ class SessionTokensTests {
         assertThat(tokensOf("ann")).hasSize(2);
         begin("ann");
         assertThat(tokensOf("ann")).as("without the one that has expired").hasSize(2);
+    }
+
+    @Test
+    void loggingOutEndsOnlyThatSession() {
+        users.save("ann", UserRole.READ, "correct horse", TIMEOUT);
+        String other = begin("ann");
+        String token = users.sessionTokens().begin("ann").token();
+        String ofProgram = users.newToken("ann", Duration.ofDays(1), TIMEOUT);
+        assertThat(login.byHeader("Bearer " + token, HERE)).isNotNull();
+
+        users.sessionTokens().revoke(token, TIMEOUT);
+
+        assertThat(login.byHeader("Bearer " + token, HERE)).isNull();
+        assertThat(login.byHeader(other, HERE)).isNotNull();
+        assertThatThrownBy(() -> users.sessionTokens().revoke(ofProgram, TIMEOUT))
+                .hasMessageContaining("not from /admin/login");
     }
 
     private Map<String, Instant> tokensOf(String name) {
