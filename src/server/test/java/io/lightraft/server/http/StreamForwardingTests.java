@@ -155,7 +155,7 @@ class StreamForwardingTests {
 
     @Test
     void everyCharacterThatThePortTakesInAQueryIsForwarded() throws Exception {
-        askAndReadTheBeginning("?a=\"<>[\\]^`{|}").close();
+        askAndReadTheBeginning("?authToken=\"<>[\\]^`{|}").close();
     }
 
     @Test
