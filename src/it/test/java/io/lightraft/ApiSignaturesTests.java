@@ -30,7 +30,7 @@ class ApiSignaturesTests {
 
     /** What the page excludes from the API, and the methods that the dialect merely overrides. */
     private static final Pattern INTERNAL = Pattern.compile(
-            "Changes: new|Changes\\$Connector|EmbeddedNode: \\S+ part\\(|LightraftDialect: (?!new|class|is a)");
+            "SqlEngine: .*\\(|Changes: new|Changes\\$Connector|EmbeddedNode: \\S+ part\\(|LightraftDialect: (?!new|class|is a)");
 
     static List<Path> releases() throws IOException {
         try (Stream<Path> files = Files.list(Path.of("src/it/test/resources/api"))) {

@@ -176,8 +176,7 @@ public final class Database implements SqlEngine {
     public void runQueued(Session session, Collection<QueuedStatement> queue, ReadOptions options, ResultSink sink)
             throws IOException {
         commands.checkTrusted();
-        StatementPlan plan =
-                StatementPlan.ofQueue(LegacyQueues.adapt(queue), statement -> statement.within(readers.limits()));
+        StatementPlan plan = StatementPlan.ofQueue(queue, statement -> statement.within(readers.limits()));
         RequestKey key = session.keyFor(plan.statements().get(0));
         if (key == null) {
             runPlan(session, plan, options, sink);

@@ -1,6 +1,5 @@
 package io.lightraft.sql;
 
-import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.api.Description;
 import io.lightraft.sql.api.KeyReusedException;
 import io.lightraft.sql.api.ReadOptions;
@@ -49,56 +48,11 @@ public interface SqlEngine {
             throws IOException;
 
     /**
-     * Runs statements one after the other. Stops after a failure if {@code stopAtFailure} is set, if it is {@linkplain
-     * SqlErrors#isOfLightraft not SQLite's}, or if it ended an open transaction.
-     */
-    default void runAll(
-            Session session, List<Statement> statements, ReadOptions options, boolean stopAtFailure, ResultSink sink)
-            throws IOException {
-        for (Statement statement : statements) {
-            boolean wasOpen = session.isInTransaction();
-            AnswerCounter answers = new AnswerCounter(sink);
-            run(session, statement, options, answers);
-            boolean failed = answers.outcome() != RequestLog.Outcome.DONE;
-            boolean endedTransaction = wasOpen && !session.isInTransaction();
-            boolean failureStops = stopAtFailure || endedTransaction || answers.hasOwnFailure();
-            if (failed && failureStops) {
-                return;
-            }
-        }
-    }
-
-    /** Cancels the session's running statement, if any. May be called by any thread. */
-    default void cancel(Session session) {
-        session.cancel();
-    }
-
-    /** Parses and describes one statement. */
-    default Description describe(Session session, Statement statement, ReadOptions options) throws IOException {
-        List<ParsedStatement> parsed = ParsedStatement.parse(statement);
-        if (parsed.size() != 1) {
-            throw new ReplicaException.Rejected("expected one statement to describe, but got " + parsed.size());
-        }
-        return describe(session, parsed.get(0), options);
-    }
-
-    /**
      * Describes one statement without running it, within the session's transaction if one is open.
      *
      * @throws io.lightraft.sql.api.SqlFailure if the statement can't be run
      */
     Description describe(Session session, ParsedStatement statement, ReadOptions options) throws IOException;
-
-    /**
-     * For programs that were compiled before the parameter's class moved.
-     *
-     * @deprecated use {@link #describe(Session, Statement, ReadOptions)}
-     */
-    @Deprecated
-    default Description describe(Session session, io.lightraft.sql.ParsedStatement statement, ReadOptions options)
-            throws IOException {
-        return describe(session, statement.current(), options);
-    }
 
     /** Rolls back the session's open transaction, if any. Must also be called when a session is no longer used. */
     void close(Session session);
@@ -117,33 +71,11 @@ public interface SqlEngine {
         execute(session, new ParsedRequest(strings), options, sink);
     }
 
-    /**
-     * For programs that were compiled before the parameter's class moved.
-     *
-     * @deprecated use {@link #execute(Session, List, WriteOptions, ResultSink)}
-     */
-    @Deprecated
-    default void execute(Session session, io.lightraft.sql.ParsedRequest request, WriteOptions options, ResultSink sink)
-            throws IOException {
-        execute(session, request.current(), options, sink);
-    }
-
     /** Runs read-only statements, all in one snapshot. A statement that would write fails. */
     void query(Session session, ParsedRequest request, ReadOptions options, ResultSink sink) throws IOException;
 
     default void query(Session session, List<Statement> strings, ReadOptions options, ResultSink sink)
             throws IOException {
         query(session, new ParsedRequest(strings), options, sink);
-    }
-
-    /**
-     * For programs that were compiled before the parameter's class moved.
-     *
-     * @deprecated use {@link #query(Session, List, ReadOptions, ResultSink)}
-     */
-    @Deprecated
-    default void query(Session session, io.lightraft.sql.ParsedRequest request, ReadOptions options, ResultSink sink)
-            throws IOException {
-        query(session, request.current(), options, sink);
     }
 }

@@ -7,6 +7,7 @@ import io.lightraft.jdbc.spring.Boot3Defaults;
 import io.lightraft.jdbc.spring.BootDefaults;
 import io.lightraft.jdbc.spring.DialectProvider;
 import io.lightraft.jdbc.spring.SqliteDefaults;
+import io.lightraft.jdbc.value.CompatibilityMode;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.util.Collections;
@@ -76,7 +77,7 @@ class SpringTests {
     void theUrlIsTheOnlySetting() {
         assertThat(driver("jdbc:lightraft://db1:4001/")).isEqualTo(Driver.class.getName());
         assertThat(driver("jdbc:lightraft://${place}/")).isEqualTo(Driver.class.getName());
-        SqliteDefaults.of(new StandardEnvironment())
+        SqliteDefaults.of(new StandardEnvironment(), CompatibilityMode.SQLITE)
                 .forEach((name, value) ->
                         assertThat(property(name, "jdbc:lightraft://db1:4001/")).isEqualTo(value));
     }
@@ -84,8 +85,8 @@ class SpringTests {
     /** Spring Boot runs the script at every start. */
     @Test
     void theDriversOwnScriptRunsAgainAndAgain() {
-        String script =
-                String.valueOf(SqliteDefaults.of(new StandardEnvironment()).get("spring.integration.jdbc.schema"));
+        String script = String.valueOf(SqliteDefaults.of(new StandardEnvironment(), CompatibilityMode.SQLITE)
+                .get("spring.integration.jdbc.schema"));
         Path file = Path.of("src/adapters/main/resources", script.replaceFirst("^classpath:", ""));
         SingleConnectionDataSource memory = new SingleConnectionDataSource("jdbc:sqlite::memory:", true);
         ResourceDatabasePopulator populator = new ResourceDatabasePopulator(new FileSystemResource(file));

@@ -28,11 +28,6 @@ public final class SqliteDefaults {
     private SqliteDefaults() {}
 
     /** Returns the default values for an application, by property name. Its own settings take precedence. */
-    public static Map<String, Object> of(PropertyResolver application) {
-        return of(application, CompatibilityMode.SQLITE);
-    }
-
-    /** Like {@link #of(PropertyResolver)}, for a URL with this {@code compatibility}. */
     public static Map<String, Object> of(PropertyResolver application, CompatibilityMode mode) {
         Map<String, Object> defaults = new HashMap<>(PROPERTIES);
         if (!mode.isPostgresql()) {
