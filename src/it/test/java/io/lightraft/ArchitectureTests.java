@@ -23,8 +23,10 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ConditionEvents;
+import io.lightraft.sql.command.Rules;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.Map;
@@ -97,6 +99,11 @@ class ArchitectureTests {
 
     /** The packages that assemble the others, and so may depend on all of them. */
     private static final Set<String> KNOW_ALL = Set.of("", "app", "cli", "embedded");
+
+    private static final String[] STATE_MACHINE = Stream.of(
+                    "apply", "oldentries", "rows", "feed", "table", "guard", "function..", "command")
+            .map(name -> ROOT + "sql." + name)
+            .toArray(String[]::new);
 
     /** The schema's table, and the pragmas that describe its objects. */
     private static final Pattern SCHEMA_SQL = Pattern.compile(
@@ -206,6 +213,8 @@ class ArchitectureTests {
                 .definedBy(ROOT + "sql.feed..")
                 .layer("rows")
                 .definedBy(ROOT + "sql.rows")
+                .layer("oldentries")
+                .definedBy(ROOT + "sql.oldentries")
                 .layer("apply")
                 .definedBy(ROOT + "sql.apply")
                 .layer("transaction")
@@ -238,8 +247,11 @@ class ArchitectureTests {
                 .mayOnlyAccessLayers("command", "text", "function", "connection", "schema", "guard", "table")
                 .whereLayer("rows")
                 .mayOnlyAccessLayers("command", "text", "connection", "schema", "analysis", "feed")
+                .whereLayer("oldentries")
+                .mayOnlyBeAccessedByLayers("apply")
                 .whereLayer("apply")
                 .mayOnlyAccessLayers(
+                        "oldentries",
                         "command",
                         "text",
                         "function",
@@ -269,6 +281,29 @@ class ArchitectureTests {
                         "watchdog",
                         "stats",
                         "memory")
+                .check(CLASSES);
+    }
+
+    /** A node serves only under rules that answer all these questions with yes. Its gate compares the versions. */
+    @Test
+    void onlyTheStateMachineAsksAboutRulesUpToTheFloor() throws ReflectiveOperationException {
+        Set<String> settled = new HashSet<>();
+        for (Method question : Rules.class.getMethods()) {
+            boolean isQuestion = question.getReturnType() == boolean.class && question.getParameterCount() == 0;
+            if (isQuestion && (boolean) question.invoke(new Rules(10))) {
+                settled.add(question.getName());
+            }
+        }
+        assertThat(settled).isNotEmpty();
+
+        noClasses()
+                .that()
+                .resideOutsideOfPackages(STATE_MACHINE)
+                .should()
+                .accessTargetWhere(describe(
+                        "its target asks about rules up to the floor",
+                        access -> access.getTargetOwner().isEquivalentTo(Rules.class)
+                                && settled.contains(access.getName())))
                 .check(CLASSES);
     }
 

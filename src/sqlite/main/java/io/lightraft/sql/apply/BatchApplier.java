@@ -15,6 +15,7 @@ import io.lightraft.sql.connection.WriteAheadLog;
 import io.lightraft.sql.connection.WriteGate;
 import io.lightraft.sql.memory.HeapBudget;
 import io.lightraft.sql.memory.HeapCost;
+import io.lightraft.sql.oldentries.DropNote;
 import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.table.AppliedState;
 import io.lightraft.sql.text.SqlHead;
@@ -85,7 +86,9 @@ final class BatchApplier {
             return;
         }
         DecodedEntry work = entries.decode(note.get().entry());
-        if (note.get().isColumnGone(work, database)) {
+        if (note.get()
+                .isColumnGone(
+                        work.heads().get(0), database.writer(), database.state().index())) {
             work.skipStatements();
             applyTogether(List.of(work), new ArrayList<>());
             afterOwnTransaction(work, OptionalLong.empty());

@@ -4,6 +4,7 @@ import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.command.StatementResult.Failed;
+import io.lightraft.sql.connection.SessionCounts;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.schema.Affinity;
 import io.lightraft.sql.schema.SchemaEditor;
@@ -25,7 +26,7 @@ import java.util.List;
 final class ColumnChanges {
 
     /** Creating and dropping it tells all connections that the schema has changed, also if that is rolled back. */
-    static final String SIGNAL = "_lightraft_changed";
+    private static final String SIGNAL = "_lightraft_changed";
 
     /** A row that has this very value only makes the statement fail. */
     private static final String MISSING = "x'8d1f5c0be7a3469281d4f6a90c37be52'";

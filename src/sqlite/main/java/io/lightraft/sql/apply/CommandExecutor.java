@@ -15,12 +15,19 @@ import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.CachedStatement;
 import io.lightraft.sql.connection.Cleanup;
+import io.lightraft.sql.connection.Counts;
 import io.lightraft.sql.connection.PageCache;
+import io.lightraft.sql.connection.SessionCounts;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.feed.ChangeRecorder;
 import io.lightraft.sql.function.StepBudget;
 import io.lightraft.sql.guard.Rowids;
+import io.lightraft.sql.oldentries.AnyOrphanCheck;
+import io.lightraft.sql.oldentries.ReachLimits;
+import io.lightraft.sql.oldentries.RowidPins;
+import io.lightraft.sql.oldentries.SchemaOverlays;
 import io.lightraft.sql.rows.DifferingRow;
+import io.lightraft.sql.rows.NewOrphanCheck;
 import io.lightraft.sql.rows.PrivateSchema;
 import io.lightraft.sql.rows.RowApplier;
 import io.lightraft.sql.table.AppliedState;
@@ -103,7 +110,12 @@ public final class CommandExecutor implements AutoCloseable {
         reach = new ReachLimits(writer, counts, feed);
         overlays = new SchemaOverlays(writer, counts, feed);
         privateSchema = new PrivateSchema(writer, runner.currentSchema(), statements -> counts.hide(statements::close));
-        rows = new RowApplier(writer, privateSchema, feed, rules, applies);
+        rows = new RowApplier(
+                writer,
+                privateSchema,
+                feed,
+                setup -> rules.ignoresOldOrphans() ? new NewOrphanCheck(writer, setup) : new AnyOrphanCheck(writer),
+                applies);
     }
 
     /** Counts the rows that it writes from now on. */

@@ -6,6 +6,7 @@ import io.lightraft.sql.command.RecordedStatement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.command.TimedResults;
 import io.lightraft.sql.connection.StatementCache;
+import io.lightraft.sql.oldentries.DropNote;
 import io.lightraft.sql.text.SqlHead;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -20,6 +20,7 @@ import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.NodeFault;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.feed.ChangeRecorder;
+import io.lightraft.sql.oldentries.DropNote;
 import io.lightraft.sql.table.AppliedState;
 import io.lightraft.sql.table.CommandParts;
 import io.lightraft.sql.table.InternalTables;

@@ -4,6 +4,7 @@ import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.connection.SessionCounts;
 import java.sql.SQLException;
 
 /**

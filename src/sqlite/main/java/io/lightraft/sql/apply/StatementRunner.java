@@ -13,20 +13,23 @@ import io.lightraft.sql.connection.Cursor;
 import io.lightraft.sql.connection.Engines;
 import io.lightraft.sql.connection.Parameters;
 import io.lightraft.sql.connection.Prepared;
+import io.lightraft.sql.connection.SessionCounts;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.function.DeterministicFunctions;
 import io.lightraft.sql.function.NodeFunctions;
 import io.lightraft.sql.function.StepBudget;
 import io.lightraft.sql.guard.LargestRowid;
 import io.lightraft.sql.guard.LongTexts;
-import io.lightraft.sql.guard.OlderRowidCheck;
+import io.lightraft.sql.oldentries.AlterConstraint;
+import io.lightraft.sql.oldentries.AlterDialect;
+import io.lightraft.sql.oldentries.ConstraintChanges;
+import io.lightraft.sql.oldentries.OlderRowidCheck;
+import io.lightraft.sql.oldentries.PreviousSqliteFunctions;
 import io.lightraft.sql.schema.CurrentSchema;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.TableList;
 import io.lightraft.sql.table.InternalTables;
 import io.lightraft.sql.text.AlterColumn;
-import io.lightraft.sql.text.AlterConstraint;
-import io.lightraft.sql.text.AlterDialect;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlLexer;
 import java.sql.SQLException;
@@ -80,6 +83,10 @@ final class StatementRunner implements AutoCloseable {
     private final SessionCounts counts;
     private final StepBudget budget = new StepBudget();
     private final DeterministicFunctions functions;
+
+    /** Null from version 4 of the rules on. */
+    private final @Nullable PreviousSqliteFunctions previous;
+
     private final NodeFunctions ofNode;
     private final TextLimits textLimits;
     private final SchemaChanges schema;
@@ -112,6 +119,7 @@ final class StatementRunner implements AutoCloseable {
         errors = new StatementErrors(writer.file(), rules, budget);
         largest = rules.watchesLargestRowid() ? new LargestRowid(writer, current, rules) : null;
         functions = new DeterministicFunctions(writer.connection(), limits.maxValueBytes(), ofFunctions);
+        previous = ofFunctions.usesFunctionsOfSqlite355() ? null : PreviousSqliteFunctions.define(writer.connection());
         ofNode = new NodeFunctions(writer.connection(), rules);
         budget.attach(writer.connection(), steps -> writer.meter().steps(steps));
         textLimits = new TextLimits(writer, current, rules);
@@ -528,6 +536,8 @@ final class StatementRunner implements AutoCloseable {
     /** Releases this runner's resources, but leaves the writer open. */
     @Override
     public void close() throws SQLException {
-        functions.close();
+        try (previous) {
+            functions.close();
+        }
     }
 }

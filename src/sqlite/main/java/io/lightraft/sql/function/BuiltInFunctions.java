@@ -13,7 +13,7 @@ import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConnection;
 
 /** Calls SQLite's built-in functions on a separate connection where none is replaced. For one thread at a time. */
-final class BuiltInFunctions implements AutoCloseable {
+public final class BuiltInFunctions implements AutoCloseable {
 
     private final Map<String, PreparedStatement> calls = new HashMap<>();
     private @Nullable SQLiteConnection connection;
@@ -23,8 +23,7 @@ final class BuiltInFunctions implements AutoCloseable {
                 "jdbc:sqlite::memory:", ":memory:", new SQLiteConfig().toProperties());
     }
 
-    @Nullable
-    Object call(String name, List<? extends @Nullable Object> arguments) throws SQLException {
+    public @Nullable Object call(String name, List<? extends @Nullable Object> arguments) throws SQLException {
         String expression = name + "(" + String.join(",", Collections.nCopies(arguments.size(), "?")) + ")";
         PreparedStatement call = prepared(expression);
         for (int i = 0; i < arguments.size(); i++) {

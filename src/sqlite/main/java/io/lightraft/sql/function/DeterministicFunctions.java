@@ -25,7 +25,6 @@ public final class DeterministicFunctions implements AutoCloseable {
     private final int maxBlobBytes;
     private final Rules rules;
     private final DateFunctions dates;
-    private final BuiltInFunctions builtIn = new BuiltInFunctions();
     private final @Nullable UuidFunctions uuids;
     private final KeyStream strong = new KeyStream(Seed.Strong::generate);
     private RandomValues random = strong;
@@ -39,8 +38,6 @@ public final class DeterministicFunctions implements AutoCloseable {
         TextFunctions.define(writer);
         if (rules.usesFunctionsOfSqlite355()) {
             VectorFunctions.define(writer, rules);
-        } else {
-            PreviousSqliteFunctions.define(writer, builtIn);
         }
         if (rules.hasAddedFunctions()) {
             AddedFunctions.define(writer, rules);
@@ -97,8 +94,6 @@ public final class DeterministicFunctions implements AutoCloseable {
 
     @Override
     public void close() throws SQLException {
-        try (builtIn) {
-            dates.close();
-        }
+        dates.close();
     }
 }

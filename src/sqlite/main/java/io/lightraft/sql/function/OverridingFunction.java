@@ -24,8 +24,7 @@ public class OverridingFunction extends Function {
         private Arguments() {}
 
         /** Returns an argument as a Long, Double, String, byte[] or null. */
-        @Nullable
-        Object get(int index) throws SQLException {
+        public @Nullable Object get(int index) throws SQLException {
             return switch (value_type(index)) {
                 case INTEGER -> value_long(index);
                 case REAL -> value_double(index);
@@ -35,7 +34,7 @@ public class OverridingFunction extends Function {
             };
         }
 
-        List<@Nullable Object> all() throws SQLException {
+        public List<@Nullable Object> all() throws SQLException {
             @Nullable Object[] all = new Object[args()];
             for (int i = 0; i < all.length; i++) {
                 all[i] = get(i);
@@ -48,7 +47,7 @@ public class OverridingFunction extends Function {
             return value_type(index) == NULL ? null : bytes(index);
         }
 
-        double real(int index) throws SQLException {
+        public double real(int index) throws SQLException {
             return value_double(index);
         }
 
@@ -62,7 +61,7 @@ public class OverridingFunction extends Function {
      * SQLite's flag for a deterministic function. Without it, a schema that indexes a date can't be opened. CURRENT_*
      * and random() must not have it.
      */
-    static final int DETERMINISTIC = 0x800;
+    public static final int DETERMINISTIC = 0x800;
 
     private static final int INNOCUOUS = 0x200000;
 

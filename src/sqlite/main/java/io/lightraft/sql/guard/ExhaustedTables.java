@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Finds the tables that already have the largest rowid and no AUTOINCREMENT. Since {@link LargestRowid} lets no table
  * get it, they come from a loaded file or from older rules. Confined to the thread that uses the writer.
  */
-final class ExhaustedTables {
+public final class ExhaustedTables {
 
     private final WriteConnection writer;
     private final CurrentSchema schema;
@@ -139,12 +139,12 @@ final class ExhaustedTables {
     }
 
     /** Returns a query that has a row if the table has the largest rowid. */
-    static String probe(String table, String rowid) {
+    public static String probe(String table, String rowid) {
         return "SELECT 1 FROM " + table + " WHERE " + rowid + " = " + Long.MAX_VALUE;
     }
 
     /** Whether a {@link #probe} has a row. */
-    static boolean finds(WriteConnection writer, String probe) throws SQLException {
+    public static boolean finds(WriteConnection writer, String probe) throws SQLException {
         try {
             return writer.number(probe) > 0;
         } catch (SQLException e) {

@@ -102,7 +102,7 @@ public final class LargestRowid {
         return ended == null ? Optional.empty() : ended.violation();
     }
 
-    static String cantBeUsedIn(String table) {
+    public static String cantBeUsedIn(String table) {
         return "the rowid " + Long.MAX_VALUE + " can't be used in table \"" + table + "\": after it SQLite picks rowids"
                 + " at random, differently on each node; use a smaller one, or declare the key AUTOINCREMENT";
     }

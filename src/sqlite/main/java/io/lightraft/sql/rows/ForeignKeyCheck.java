@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Checks the foreign keys that one transaction's rows have changed. SQLite doesn't, as they are written through aliases. A
  * violation counts only if it is still there at the end of its statement or, if it is deferred, of the transaction.
  */
-sealed interface ForeignKeyCheck extends AutoCloseable permits NewOrphanCheck, AnyOrphanCheck {
+public interface ForeignKeyCheck extends AutoCloseable {
 
     /**
      * Call it once a row has changed. Either side is empty if the row is absent there.

@@ -12,15 +12,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Refuses a transaction only if it adds an orphan. As in SQLite, the orphans that were there before don't matter. */
-final class NewOrphanCheck implements ForeignKeyCheck {
+public final class NewOrphanCheck implements ForeignKeyCheck {
 
     /**
+     * What the check needs to know of its transaction.
+     *
      * @param commits false on the leader, whose writes are rolled back
      * @param checksNewChildren whether it looks up their parents even for immediate keys. The leader's locks may have kept
      *     those since SQLite found them. Removed parents are always checked: a child that was written with foreign keys off
      *     or deferred may not have locked its parent
      */
-    record Setup(boolean commits, boolean checksNewChildren, PrivateSchema.Interlude interlude) {}
+    public record Setup(boolean commits, boolean checksNewChildren, PrivateSchema.Interlude interlude) {}
 
     /** Each of its rows adds one to SQLite's own count of violations. */
     private static final String ORPHANS = SqlText.RESERVED_PREFIX + "_orphans";
@@ -44,7 +46,7 @@ final class NewOrphanCheck implements ForeignKeyCheck {
 
     private boolean isWithinStatement;
 
-    NewOrphanCheck(WriteConnection writer, Setup setup) {
+    public NewOrphanCheck(WriteConnection writer, Setup setup) {
         this.writer = writer;
         this.setup = setup;
         statements = new RawStatements(writer.cache());

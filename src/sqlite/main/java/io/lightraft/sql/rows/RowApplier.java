@@ -3,7 +3,6 @@ package io.lightraft.sql.rows;
 import io.lightraft.common.Disks;
 import io.lightraft.sql.command.Command.Transaction.Premise;
 import io.lightraft.sql.command.RowChanges;
-import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.feed.ChangeRecorder;
@@ -22,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
@@ -61,7 +61,7 @@ public final class RowApplier implements AutoCloseable {
     private final PrivateSchema schema;
     private final ChangeRecorder feed;
     private final RawStatements statements;
-    private final Rules rules;
+    private final Function<NewOrphanCheck.Setup, ForeignKeyCheck> newKeyCheck;
     private final boolean commits;
 
     private BooleanSupplier isStopped = () -> false;
@@ -79,9 +79,17 @@ public final class RowApplier implements AutoCloseable {
     /** Present once the transaction's rows have had a foreign key. */
     private Optional<ForeignKeyCheck> foreignKeys = Optional.empty();
 
-    /** @param commits whether the connection's writes are committed */
-    public RowApplier(WriteConnection writer, PrivateSchema schema, ChangeRecorder feed, Rules rules, boolean commits) {
-        this.rules = rules;
+    /**
+     * @param newKeyCheck makes the check of one transaction's foreign keys
+     * @param commits whether the connection's writes are committed
+     */
+    public RowApplier(
+            WriteConnection writer,
+            PrivateSchema schema,
+            ChangeRecorder feed,
+            Function<NewOrphanCheck.Setup, ForeignKeyCheck> newKeyCheck,
+            boolean commits) {
+        this.newKeyCheck = newKeyCheck;
         this.commits = commits;
         this.writer = writer;
         this.schema = schema;
@@ -315,12 +323,8 @@ public final class RowApplier implements AutoCloseable {
 
     private ForeignKeyCheck foreignKeys() {
         if (foreignKeys.isEmpty()) {
-            foreignKeys = Optional.of(
-                    rules.ignoresOldOrphans()
-                            ? new NewOrphanCheck(
-                                    writer,
-                                    new NewOrphanCheck.Setup(commits, premise != Premise.SAME_ROWS, schema.interlude()))
-                            : new AnyOrphanCheck(writer));
+            foreignKeys = Optional.of(newKeyCheck.apply(
+                    new NewOrphanCheck.Setup(commits, premise != Premise.SAME_ROWS, schema.interlude())));
         }
         return foreignKeys.get();
     }

@@ -1,8 +1,8 @@
 package io.lightraft.sql.transaction.replay;
 
-import io.lightraft.sql.apply.Counts;
 import io.lightraft.sql.command.RecordedStatement;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.connection.Counts;
 import io.lightraft.sql.transaction.connection.TransactionConnection;
 
 /**

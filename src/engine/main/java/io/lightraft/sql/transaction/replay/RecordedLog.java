@@ -1,7 +1,6 @@
 package io.lightraft.sql.transaction.replay;
 
 import io.lightraft.common.Pieces;
-import io.lightraft.sql.apply.Counts;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.IdempotencyKey;
@@ -9,6 +8,7 @@ import io.lightraft.sql.command.RecordedStatement;
 import io.lightraft.sql.command.RowChanges;
 import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.connection.Counts;
 import io.lightraft.sql.rows.Spool;
 import io.lightraft.sql.table.RunningHash;
 import java.io.ByteArrayInputStream;

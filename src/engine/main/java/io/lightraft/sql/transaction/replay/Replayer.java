@@ -1,10 +1,10 @@
 package io.lightraft.sql.transaction.replay;
 
 import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
-import io.lightraft.sql.apply.Counts;
 import io.lightraft.sql.command.RecordedStatement;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.connection.Counts;
 import io.lightraft.sql.table.RunningHash;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.transaction.connection.TransactionConnection;

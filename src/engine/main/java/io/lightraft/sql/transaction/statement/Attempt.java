@@ -2,13 +2,13 @@ package io.lightraft.sql.transaction.statement;
 
 import io.lightraft.sql.analysis.TableSet;
 import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
-import io.lightraft.sql.apply.Counts;
 import io.lightraft.sql.command.ErrorCode;
 import io.lightraft.sql.command.RecordedStatement;
 import io.lightraft.sql.command.RowChanges;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.connection.Counts;
 import io.lightraft.sql.guard.ShadowTables;
 import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.schema.UnfinishedIndex;

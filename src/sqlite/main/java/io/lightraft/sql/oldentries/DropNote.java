@@ -1,4 +1,4 @@
-package io.lightraft.sql.apply;
+package io.lightraft.sql.oldentries;
 
 import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.node.api.state.EntryHeader;
@@ -6,6 +6,7 @@ import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.table.InternalTables;
+import io.lightraft.sql.text.SqlHead;
 import java.nio.ByteBuffer;
 import java.sql.SQLException;
 import java.util.Base64;
@@ -20,28 +21,31 @@ import java.util.Optional;
  *
  * @param definition that of the table before the statement
  */
-record DropNote(CommittedEntry entry, String definition) {
+public record DropNote(CommittedEntry entry, String definition) {
 
     private static final String ENTRY = "dropping/entry";
     private static final String DEFINITION = "dropping/definition";
 
-    static Optional<DropNote> read(WriteConnection writer) {
+    public static Optional<DropNote> read(WriteConnection writer) {
         Map<String, String> registry = InternalTables.registry(writer.jdbc());
         return Optional.ofNullable(registry.get(ENTRY))
                 .map(entry -> new DropNote(decode(entry), Objects.requireNonNull(registry.get(DEFINITION))));
     }
 
-    /** @param work the note's entry, which is a transaction of one statement */
-    boolean isColumnGone(DecodedEntry work, OpenDatabase database) throws SQLException {
-        String name = Objects.requireNonNull(work.heads().get(0).table());
-        SchemaObject table = SchemaReader.of(database.writer().connection()).findTable(name);
-        return entry.index() == database.state().index() + 1
+    /**
+     * Whether the statement was committed, and the rest of its entry was not.
+     *
+     * @param statement the only one of the note's entry
+     */
+    public boolean isColumnGone(SqlHead statement, WriteConnection writer, long appliedIndex) throws SQLException {
+        SchemaObject table = SchemaReader.of(writer.connection()).findTable(Objects.requireNonNull(statement.table()));
+        return entry.index() == appliedIndex + 1
                 && table != null
                 && !table.sql().equals(definition);
     }
 
     /** Removes the note, if there is one. Call it within a transaction. */
-    static void remove(WriteConnection writer) throws SQLException {
+    public static void remove(WriteConnection writer) throws SQLException {
         InternalTables.register(writer, ENTRY, null);
         InternalTables.register(writer, DEFINITION, null);
     }

@@ -1,10 +1,11 @@
-package io.lightraft.sql.apply;
+package io.lightraft.sql.oldentries;
 
-import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
 import io.lightraft.sql.command.ReachedRows;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.Cleanup;
+import io.lightraft.sql.connection.Counts;
+import io.lightraft.sql.connection.SessionCounts;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.feed.ChangeRecorder;
@@ -17,7 +18,7 @@ import org.sqlite.Function;
  * Keeps a statement's triggers from updating or deleting other rows than its {@link ReachedRows}. For that time each table
  * has TEMP triggers, which SQLite runs before the user's, and which skip all other rows.
  */
-final class ReachLimits extends Function {
+public final class ReachLimits extends Function {
 
     private static final String NAME = "_lightraft_is_out_of_reach";
     private static final List<String> VERBS = List.of("UPDATE", "DELETE");
@@ -30,14 +31,15 @@ final class ReachLimits extends Function {
     private final ChangeRecorder feed;
     private List<ReachedRows> limits = List.of();
 
-    ReachLimits(WriteConnection writer, SessionCounts counts, ChangeRecorder feed) throws SQLException {
+    public ReachLimits(WriteConnection writer, SessionCounts counts, ChangeRecorder feed) throws SQLException {
         this.writer = writer;
         this.counts = counts;
         this.feed = feed;
         create(writer.connection(), NAME, this);
     }
 
-    StatementResult run(List<ReachedRows> reached, RowidPins.Write write) throws TransactionLost, SQLException {
+    public <E extends Exception> StatementResult run(List<ReachedRows> reached, LoggedWrite<E> write)
+            throws E, SQLException {
         limits = reached;
         Cleanup lift = this::lift;
         Cleanup ignoring = feed.ignoreRowsBeyond(reached);

@@ -1,5 +1,7 @@
-package io.lightraft.sql.text;
+package io.lightraft.sql.oldentries;
 
+import io.lightraft.sql.text.Token;
+import io.lightraft.sql.text.Tokens;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

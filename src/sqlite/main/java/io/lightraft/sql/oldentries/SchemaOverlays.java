@@ -1,10 +1,11 @@
-package io.lightraft.sql.apply;
+package io.lightraft.sql.oldentries;
 
-import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
 import io.lightraft.sql.command.SchemaOverlay;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.Cleanup;
+import io.lightraft.sql.connection.Counts;
+import io.lightraft.sql.connection.SessionCounts;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.feed.ChangeRecorder;
 import io.lightraft.sql.schema.SchemaEditor;
@@ -17,7 +18,7 @@ import java.util.List;
  * Runs a statement with a {@link SchemaOverlay}. The driver can't turn triggers off, so SQLite reads an edited schema
  * before the statement, and the real one after it.
  */
-final class SchemaOverlays {
+public final class SchemaOverlays {
 
     /** It vanishes with the overlay, so a statement that writes to it can never run with the user's triggers. */
     private static final SchemaObject VIEW = new SchemaObject(
@@ -35,7 +36,7 @@ final class SchemaOverlays {
     private final ChangeRecorder feed;
     private final SchemaEditor schema;
 
-    SchemaOverlays(WriteConnection writer, SessionCounts counts, ChangeRecorder feed) {
+    public SchemaOverlays(WriteConnection writer, SessionCounts counts, ChangeRecorder feed) {
         this.writer = writer;
         this.counts = counts;
         this.feed = feed;
@@ -43,7 +44,8 @@ final class SchemaOverlays {
     }
 
     /** If it throws, the caller must roll back. */
-    StatementResult run(SchemaOverlay overlay, RowidPins.Write write) throws TransactionLost, SQLException {
+    public <E extends Exception> StatementResult run(SchemaOverlay overlay, LoggedWrite<E> write)
+            throws E, SQLException {
         List<SchemaObject> added = new ArrayList<>(List.of(VIEW));
         for (SchemaOverlay.Trigger trigger : overlay.triggers()) {
             added.add(new SchemaObject(SchemaObject.Type.TRIGGER, trigger.name(), trigger.table(), 0, trigger.sql()));

@@ -1,8 +1,10 @@
-package io.lightraft.sql.guard;
+package io.lightraft.sql.oldentries;
 
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.WriteConnection;
+import io.lightraft.sql.guard.ExhaustedTables;
+import io.lightraft.sql.guard.LargestRowid;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.text.AsciiCase;

@@ -1,4 +1,4 @@
-package io.lightraft.sql.text;
+package io.lightraft.sql.oldentries;
 
 import io.lightraft.sql.connection.Engines;
 import java.util.Comparator;

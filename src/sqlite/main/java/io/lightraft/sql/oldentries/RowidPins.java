@@ -1,10 +1,11 @@
-package io.lightraft.sql.apply;
+package io.lightraft.sql.oldentries;
 
-import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
 import io.lightraft.sql.command.RecordedStatement.PinnedRowids;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.connection.Counts;
 import io.lightraft.sql.connection.Queries;
+import io.lightraft.sql.connection.SessionCounts;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.feed.ChangeRecorder;
 import io.lightraft.sql.schema.CurrentSchema;
@@ -26,11 +27,7 @@ import java.util.stream.LongStream;
  * Gives the rows that a statement's triggers append their {@link PinnedRowids}. SQLite always chooses the next rowid, so
  * the rows are moved afterwards. The update hook's listeners only hear where they end up.
  */
-final class RowidPins {
-
-    interface Write {
-        StatementResult run() throws TransactionLost, SQLException;
-    }
+public final class RowidPins {
 
     /** Its name and that of its rowid are ready for a statement. */
     private record Table(String sql, String rowid, boolean hasAutoincrement) {}
@@ -44,7 +41,7 @@ final class RowidPins {
     private final CurrentSchema schema;
     private final CurrentSchema.Fact<Map<String, Optional<Table>>> tables;
 
-    RowidPins(WriteConnection writer, CurrentSchema schema, SessionCounts counts, ChangeRecorder feed) {
+    public RowidPins(WriteConnection writer, CurrentSchema schema, SessionCounts counts, ChangeRecorder feed) {
         this.writer = writer;
         this.counts = counts;
         this.feed = feed;
@@ -52,7 +49,8 @@ final class RowidPins {
         tables = schema.fact(HashMap::new);
     }
 
-    StatementResult run(List<PinnedRowids> pins, Write write) throws TransactionLost, SQLException {
+    public <E extends Exception> StatementResult run(List<PinnedRowids> pins, LoggedWrite<E> write)
+            throws E, SQLException {
         List<Before> befores = new ArrayList<>();
         for (PinnedRowids pin : pins) {
             before(pin).ifPresent(befores::add);

@@ -1,5 +1,8 @@
-package io.lightraft.sql.text;
+package io.lightraft.sql.oldentries;
 
+import io.lightraft.sql.text.AsciiCase;
+import io.lightraft.sql.text.Token;
+import io.lightraft.sql.text.Tokens;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -8,7 +11,7 @@ import java.util.Optional;
  * The constraints in a CREATE TABLE, edited as SQLite 3.53 does it. The result is the same to the last space and
  * includes that release's mistakes, because nodes compare these texts. Immutable.
  */
-public final class ConstraintText {
+final class ConstraintText {
 
     /**
      * A named constraint, or a NOT NULL.
@@ -18,9 +21,9 @@ public final class ConstraintText {
      * @param from the offset from which dropping it removes text
      * @param next the token after it
      */
-    public record Clause(Optional<String> name, Kind kind, int column, int from, Token next) {}
+    record Clause(Optional<String> name, Kind kind, int column, int from, Token next) {}
 
-    public enum Kind {
+    enum Kind {
         NOT_NULL,
         CHECK,
         /** The name of a default, a collation or a generated column. Dropping it leaves the rest. */
@@ -39,7 +42,7 @@ public final class ConstraintText {
     /** The comma or parenthesis after each column and each of the table's constraints. */
     private final List<Token> ends = new ArrayList<>();
 
-    public ConstraintText(String createTable) {
+    ConstraintText(String createTable) {
         sql = createTable;
         tokens = new Tokens(createTable);
         int open = tokens.find(0, tokens.size(), at -> tokens.get(at).isOther('('));
@@ -97,12 +100,12 @@ public final class ConstraintText {
     }
 
     /** Returns the first constraint with a name. */
-    public Optional<Clause> find(String name) {
+    Optional<Clause> find(String name) {
         Optional<String> wanted = Optional.of(AsciiCase.lower(name));
         return clauses.stream().filter(clause -> clause.name.equals(wanted)).findFirst();
     }
 
-    public String without(Clause clause) {
+    String without(Clause clause) {
         String rest = sql.substring(clause.next.start());
         if (!isSeparator(clause.next)) {
             return sql.substring(0, clause.from) + " " + rest;
@@ -111,7 +114,7 @@ public final class ConstraintText {
         return sql.substring(0, standsAlone ? clause.from - 1 : clause.from) + rest;
     }
 
-    public String withoutNotNull(int column) {
+    String withoutNotNull(int column) {
         return clauses.stream()
                 .filter(clause -> clause.kind == Kind.NOT_NULL && clause.column == column)
                 .findFirst()
@@ -119,12 +122,12 @@ public final class ConstraintText {
                 .orElse(sql);
     }
 
-    public String withNotNull(int column, String clause) {
+    String withNotNull(int column, String clause) {
         ConstraintText nullable = new ConstraintText(withoutNotNull(column));
         return nullable.insert(nullable.ends.get(column), " " + clause);
     }
 
-    public String withCheck(String clause) {
+    String withCheck(String clause) {
         return insert(ends.get(ends.size() - 1), ", " + clause);
     }
 

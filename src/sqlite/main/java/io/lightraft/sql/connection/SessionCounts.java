@@ -1,6 +1,5 @@
-package io.lightraft.sql.apply;
+package io.lightraft.sql.connection;
 
-import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.function.OverridingFunction;
 import java.sql.SQLException;
 import org.sqlite.SQLiteUpdateListener;
@@ -11,7 +10,7 @@ import org.sqlite.core.DB;
  * whatever the connection did before. The only way to set them in SQLite is to change rows, which takes as long as a
  * small write. So that waits until a statement could see them, and until then the values are only kept here.
  */
-final class SessionCounts {
+public final class SessionCounts {
 
     /**
      * Stands in for any larger count, because setting SQLite's count means changing that many rows. A trigger is
@@ -54,7 +53,7 @@ final class SessionCounts {
     /** How many rows {@link #set} has inserted and deleted so far. */
     private long ownChanges;
 
-    SessionCounts(WriteConnection writer) throws SQLException {
+    public SessionCounts(WriteConnection writer) throws SQLException {
         this.writer = writer;
         database = writer.connection().getDatabase();
         // An always empty table, used to set last_insert_rowid(). Temporary, as a read-only transaction may not write.
@@ -73,7 +72,7 @@ final class SessionCounts {
      *
      * @param affected the row count to report for a statement that changes no rows
      */
-    void begin(long sessionRowid, long sessionChanges, long affected) {
+    public void begin(long sessionRowid, long sessionChanges, long affected) {
         rowsAffected = affected;
         rowid = sessionRowid;
         changesBefore = sessionChanges;
@@ -82,13 +81,13 @@ final class SessionCounts {
     }
 
     /** Continues as after a plain write that has left these values, whatever Lightraft's own writes have left. */
-    void continueAfterOwnWrites(Counts left) {
+    public void continueAfterOwnWrites(Counts left) {
         begin(left.rowid(), left.changes(), left.rowsAffected());
         hasDeferred = true;
     }
 
     /** Prepares for a statement that may see the session's values. */
-    void prepareForStatement() throws SQLException {
+    public void prepareForStatement() throws SQLException {
         rowidSource = RowidSource.SQLITE;
         if (hasStaleValues) {
             startFrom(rowid);
@@ -96,7 +95,7 @@ final class SessionCounts {
     }
 
     /** Prepares for a write that can't see the session's values, and inserts rows only itself or not at all. */
-    void prepareForPlainWrite(boolean inserts) {
+    public void prepareForPlainWrite(boolean inserts) {
         rowidSource = inserts ? RowidSource.UPDATE_HOOK : RowidSource.UNCHANGED;
         insertedRowid = rowid;
     }
@@ -105,30 +104,30 @@ final class SessionCounts {
      * Whether changes() may be wrong after a statement that failed as it began to run. SQLite then leaves its own count
      * as it was, and that can't be told from a count that it has reset.
      */
-    boolean hasDeferred() {
+    public boolean hasDeferred() {
         return hasDeferred;
     }
 
-    Counts current() throws SQLException {
+    public Counts current() throws SQLException {
         return new Counts(rowid, changes(), rowsAffected);
     }
 
-    long rowid() {
+    public long rowid() {
         return rowid;
     }
 
     /** Returns the number of rows affected by the last statement that counts rows. */
-    long rowsAffected() {
+    public long rowsAffected() {
         return rowsAffected;
     }
 
     /** Returns SQLite's total_changes(), without the rows that were changed only to set its counts. */
-    long totalChanges() throws SQLException {
+    public long totalChanges() throws SQLException {
         return database.total_changes() - ownChanges;
     }
 
     /** Whether changes() is not 0, so that {@link #prepareForTriggers} may be needed. */
-    boolean hasChanges() {
+    public boolean hasChanges() {
         return changesBefore != 0;
     }
 
@@ -137,7 +136,7 @@ final class SessionCounts {
      * previous statement found no row: {@code INSERT ... WHERE changes() = 0}. So SQLite's own count must be right from
      * the start, or be {@link #MANY}.
      */
-    void prepareForTriggers() throws SQLException {
+    public void prepareForTriggers() throws SQLException {
         if (database.changes() == 0) {
             set(rowid, Math.min(changesBefore, MANY));
         }
@@ -145,7 +144,7 @@ final class SessionCounts {
     }
 
     /** Saves changes(). Call this before internal statements that reset SQLite's own count to 0. */
-    void saveChanges() throws SQLException {
+    public void saveChanges() throws SQLException {
         changesBefore = changes();
         isCountExact = false;
     }
@@ -153,7 +152,7 @@ final class SessionCounts {
     /**
      * Restores the session's values after internal statements. {@link #saveChanges} must have been called before them.
      */
-    void restoreSaved() throws SQLException {
+    public void restoreSaved() throws SQLException {
         startFrom(rowid);
     }
 
@@ -161,16 +160,16 @@ final class SessionCounts {
      * Begins or ends a savepoint, and preserves last_insert_rowid() and changes(). A full-text index may flush its
      * pending writes here, which changes both. The next entry could then see whether there was a COMMIT in between.
      */
-    void runSavepointStatement(String savepoint) throws SQLException {
+    public void runSavepointStatement(String savepoint) throws SQLException {
         keepDuring(() -> writer.execute(savepoint));
     }
 
-    interface SavepointStatement {
+    public interface SavepointStatement {
         void run() throws SQLException;
     }
 
     /** See {@link #runSavepointStatement}. */
-    void keepDuring(SavepointStatement savepoint) throws SQLException {
+    public void keepDuring(SavepointStatement savepoint) throws SQLException {
         long changes = changes();
         long written = database.total_changes();
         savepoint.run();
@@ -181,7 +180,7 @@ final class SessionCounts {
     }
 
     /** Like {@link #keepDuring}, for statements whose changes of rows don't count as any session's. */
-    void hide(SavepointStatement statements) throws SQLException {
+    public void hide(SavepointStatement statements) throws SQLException {
         long counted = totalChanges();
         keepDuring(statements);
         ownChanges += totalChanges() - counted;
@@ -192,7 +191,7 @@ final class SessionCounts {
      *
      * @param counts whether the statement sets changes()
      */
-    void succeeded(boolean counts) throws SQLException {
+    public void succeeded(boolean counts) throws SQLException {
         isCountExact = false;
         if (counts) {
             rowsAffected = database.changes();
@@ -212,7 +211,7 @@ final class SessionCounts {
      * @param counted whether the statement has set changes(); one that never ran has not
      * @param byConstraint whether a constraint failed. Only then can a statement have kept some of its rows
      */
-    void failed(boolean counted, boolean byConstraint) throws SQLException {
+    public void failed(boolean counted, boolean byConstraint) throws SQLException {
         if (!counted) {
             changesBefore = changes();
         } else if (hasStaleValues && !byConstraint) {
@@ -224,19 +223,19 @@ final class SessionCounts {
     }
 
     /** Updates the values for a statement that is not run again, as it rolled back the SQLite transaction. */
-    void rolledBack() {
+    public void rolledBack() {
         changesBefore = 0;
         isCountExact = false;
     }
 
     /** Resets the values after a statement was rolled back. */
-    void undone(long rowidBefore) throws SQLException {
+    public void undone(long rowidBefore) throws SQLException {
         rowsAffected = 0;
         startFrom(rowidBefore);
     }
 
     /** Restores the values from before a statement that was rolled back in order to run again. */
-    void restore(long rowidBefore, long affectedBefore) throws SQLException {
+    public void restore(long rowidBefore, long affectedBefore) throws SQLException {
         startFrom(rowidBefore);
         rowsAffected = affectedBefore;
     }

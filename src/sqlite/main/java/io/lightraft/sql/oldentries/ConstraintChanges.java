@@ -1,21 +1,19 @@
-package io.lightraft.sql.apply;
+package io.lightraft.sql.oldentries;
 
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.command.StatementResult.Failed;
+import io.lightraft.sql.connection.SessionCounts;
 import io.lightraft.sql.connection.WriteConnection;
+import io.lightraft.sql.oldentries.AlterConstraint.AddCheck;
+import io.lightraft.sql.oldentries.AlterConstraint.Drop;
+import io.lightraft.sql.oldentries.AlterConstraint.DropNotNull;
+import io.lightraft.sql.oldentries.AlterConstraint.SetNotNull;
 import io.lightraft.sql.schema.SchemaEditor;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
-import io.lightraft.sql.text.AlterConstraint;
-import io.lightraft.sql.text.AlterConstraint.AddCheck;
-import io.lightraft.sql.text.AlterConstraint.Drop;
-import io.lightraft.sql.text.AlterConstraint.DropNotNull;
-import io.lightraft.sql.text.AlterConstraint.SetNotNull;
-import io.lightraft.sql.text.AlterDialect;
 import io.lightraft.sql.text.AsciiCase;
-import io.lightraft.sql.text.ConstraintText;
 import io.lightraft.sql.text.Token;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -27,7 +25,14 @@ import java.util.stream.Collectors;
  * Adds or drops one constraint in an older {@link AlterDialect}. The result, the error and the table's new text are those of
  * that release of SQLite. The caller undoes a statement that fails.
  */
-final class ConstraintChanges {
+public final class ConstraintChanges {
+
+    public interface Run {
+        StatementResult run(Statement statement) throws SQLException;
+    }
+
+    /** Creating and dropping it tells all connections that the schema has changed, also if that is rolled back. */
+    private static final String SIGNAL = "_lightraft_changed";
 
     private static final Failed NO_SUCH_SYNTAX = new Failed(
             SqlErrors.ERROR,
@@ -47,19 +52,15 @@ final class ConstraintChanges {
     private final WriteConnection writer;
     private final SessionCounts counts;
     private final AlterDialect dialect;
-    private final TableRebuild.Run query;
-    private final TableRebuild.Run lastStep;
+    private final Run query;
+    private final Run lastStep;
 
     /**
      * @param query runs a query within the command's limits
      * @param lastStep runs the statement whose result the client gets
      */
-    ConstraintChanges(
-            WriteConnection writer,
-            SessionCounts counts,
-            AlterDialect dialect,
-            TableRebuild.Run query,
-            TableRebuild.Run lastStep) {
+    public ConstraintChanges(
+            WriteConnection writer, SessionCounts counts, AlterDialect dialect, Run query, Run lastStep) {
         this.writer = writer;
         this.counts = counts;
         this.dialect = dialect;
@@ -67,7 +68,7 @@ final class ConstraintChanges {
         this.lastStep = lastStep;
     }
 
-    StatementResult run(AlterConstraint change) throws SQLException {
+    public StatementResult run(AlterConstraint change) throws SQLException {
         if (dialect == AlterDialect.BEFORE_3_53) {
             return NO_SUCH_SYNTAX;
         }
@@ -143,7 +144,7 @@ final class ConstraintChanges {
 
     private StatementResult define(Table table, String sql) throws SQLException {
         SchemaObject old = table.stored;
-        String signal = table.database + "." + ColumnChanges.SIGNAL;
+        String signal = table.database + "." + SIGNAL;
         writer.execute("CREATE VIEW " + signal + " AS SELECT 1");
         new SchemaEditor(writer.connection(), table.database)
                 .restoreDefinitions(

@@ -1,10 +1,11 @@
-package io.lightraft.sql.function;
+package io.lightraft.sql.oldentries;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lightraft.sql.command.RecordedStatement.Moment;
 import io.lightraft.sql.command.Rules;
+import io.lightraft.sql.function.DeterministicFunctions;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -16,16 +17,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.sqlite.SQLiteConnection;
 
-/**
- * While a node of the previous release may apply the same entry, functions must answer as they do on that node, which
- * has SQLite 3.54.1.
- */
+/** In an entry of rules 3, functions must answer as they did on its nodes, which had SQLite 3.54.1. */
 class PreviousSqliteFunctionsTests {
 
+    @SuppressWarnings("try")
     private static @Nullable String answer(int rules, String expression) throws SQLException {
         try (Connection connection = DriverManager.getConnection("jdbc:sqlite::memory:");
                 DeterministicFunctions functions =
-                        new DeterministicFunctions((SQLiteConnection) connection, 40_000_000, new Rules(rules))) {
+                        new DeterministicFunctions((SQLiteConnection) connection, 40_000_000, new Rules(rules));
+                PreviousSqliteFunctions ignored =
+                        rules < 4 ? PreviousSqliteFunctions.define((SQLiteConnection) connection) : null) {
             functions.use(new Moment(1_700_000_000_123L, 0), 0);
             try (PreparedStatement select = connection.prepareStatement("SELECT quote(" + expression + ")");
                     ResultSet row = select.executeQuery()) {
@@ -56,14 +57,13 @@ class PreviousSqliteFunctionsTests {
             length(randomblob(x'3136'))  | 1                    | 16
             length(randomblob(2.9))      | 2                    | 2
             """)
-    void answerAsBeforeUntilAllNodesAreOfThisRelease(String expression, String before, String since)
-            throws SQLException {
+    void answerAsBeforeUntilRules4(String expression, String before, String since) throws SQLException {
         assertThat(answer(3, expression)).isEqualTo(before);
         assertThat(answer(4, expression)).isEqualTo(since);
     }
 
     @Test
-    void knowVectorsOnlyWhenAllNodesDo() throws SQLException {
+    void knowVectorsFromRules4On() throws SQLException {
         assertThatThrownBy(() -> answer(3, "vector('[1]')")).hasMessageContaining("no such function: vector");
         assertThat(answer(4, "vector('[1]')")).isEqualTo("X'0000803F'");
     }

@@ -1,9 +1,14 @@
-package io.lightraft.sql.rows;
+package io.lightraft.sql.oldentries;
 
 import io.lightraft.sql.command.ValueCodec;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.feed.RawStatements;
 import io.lightraft.sql.feed.RowCodec;
+import io.lightraft.sql.rows.ForeignKeyCheck;
+import io.lightraft.sql.rows.ForeignKeyQueries;
+import io.lightraft.sql.rows.RowApplier;
+import io.lightraft.sql.rows.Spool;
+import io.lightraft.sql.rows.StoredTable;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -19,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * The {@link ForeignKeyCheck} of version 9 of the rules. It can't tell old orphans from new ones, and looks for the children of
  * every row that is deleted, even if the statement inserts it again.
  */
-final class AnyOrphanCheck implements ForeignKeyCheck {
+public final class AnyOrphanCheck implements ForeignKeyCheck {
 
     /** A place among the violations. */
     private record Position(long count, long offset) {
@@ -36,7 +41,7 @@ final class AnyOrphanCheck implements ForeignKeyCheck {
     private Position statementStart = Position.FIRST;
     private boolean checksAll;
 
-    AnyOrphanCheck(WriteConnection writer) {
+    public AnyOrphanCheck(WriteConnection writer) {
         statements = new RawStatements(writer.cache());
         violations = new Spool(writer);
     }

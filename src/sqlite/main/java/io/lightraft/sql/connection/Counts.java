@@ -1,4 +1,4 @@
-package io.lightraft.sql.apply;
+package io.lightraft.sql.connection;
 
 import io.lightraft.sql.command.StatementResult;
 

@@ -1,5 +1,7 @@
-package io.lightraft.sql.function;
+package io.lightraft.sql.oldentries;
 
+import io.lightraft.sql.function.BuiltInFunctions;
+import io.lightraft.sql.function.OverridingFunction;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.List;
@@ -10,21 +12,15 @@ import org.sqlite.SQLiteConnection;
  * Functions that behave as in SQLite 3.54, where 3.55 behaves differently. Entries from before version 4 of
  * the rules use them.
  */
-final class PreviousSqliteFunctions {
+public final class PreviousSqliteFunctions implements AutoCloseable {
 
-    private final BuiltInFunctions builtIn;
+    private final BuiltInFunctions builtIn = new BuiltInFunctions();
 
-    private PreviousSqliteFunctions(BuiltInFunctions builtIn) {
-        this.builtIn = builtIn;
-    }
+    private PreviousSqliteFunctions() {}
 
-    /**
-     * Installs the functions.
-     *
-     * @param builtIn the functions of SQLite 3.55; the caller closes them
-     */
-    static void define(SQLiteConnection connection, BuiltInFunctions builtIn) throws SQLException {
-        PreviousSqliteFunctions functions = new PreviousSqliteFunctions(builtIn);
+    /** Installs the functions on a writer. */
+    public static PreviousSqliteFunctions define(SQLiteConnection connection) throws SQLException {
+        PreviousSqliteFunctions functions = new PreviousSqliteFunctions();
         for (String name : List.of("cot", "coth")) {
             OverridingFunction.define(connection, name, 1, 0, given -> functions.quotient(name, given));
         }
@@ -40,6 +36,7 @@ final class PreviousSqliteFunctions {
                         given -> functions.substring(name, given));
             }
         }
+        return functions;
     }
 
     /** cot() and coth(): in 3.54 they are infinite at zero, in 3.55 they are NULL. */
@@ -65,5 +62,10 @@ final class PreviousSqliteFunctions {
     /** substr(): in 3.54 it returns NULL for an empty blob. */
     private @Nullable Object substring(String name, OverridingFunction.Arguments given) throws SQLException {
         return given.get(0) instanceof byte[] blob && blob.length == 0 ? null : builtIn.call(name, given.all());
+    }
+
+    @Override
+    public void close() throws SQLException {
+        builtIn.close();
     }
 }
