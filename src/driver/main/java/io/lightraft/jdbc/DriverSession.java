@@ -3,7 +3,6 @@ package io.lightraft.jdbc;
 import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.hrana.Column;
 import io.lightraft.jdbc.hrana.Deadline;
-import io.lightraft.jdbc.hrana.Features.Feature;
 import io.lightraft.jdbc.hrana.ReplyReader;
 import io.lightraft.jdbc.hrana.Step;
 import io.lightraft.jdbc.keys.TableKeys;
@@ -117,17 +116,9 @@ final class DriverSession {
             return execute(statement, kind, rows, call, !autoCommit && !standsAlone);
         }
         // A read-only connection has nothing to protect, and Spring Data makes one for a finder with @Lock.
-        if (!readOnly) {
-            try {
-                return execute(statement, kind, rows, call, !autoCommit);
-            } catch (SQLException e) {
-                // Nodes of an older release lack FOR UPDATE. The transaction is serializable without it.
-                if (!sender.mayLack(Feature.FOR_UPDATE, e)) {
-                    throw e;
-                }
-            }
-        }
-        return execute(statement.withoutLock(), SqlKind.READ, rows, call, !autoCommit);
+        return readOnly
+                ? execute(statement.withoutLock(), SqlKind.READ, rows, call, !autoCommit)
+                : execute(statement, kind, rows, call, !autoCommit);
     }
 
     /** @param begins whether to begin a transaction if none is open */

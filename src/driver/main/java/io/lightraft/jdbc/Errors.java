@@ -9,7 +9,6 @@ import io.lightraft.jdbc.postgres.Failures;
 import java.io.IOException;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
-import java.sql.SQLFeatureNotSupportedException;
 import java.sql.SQLIntegrityConstraintViolationException;
 import java.sql.SQLInvalidAuthorizationSpecException;
 import java.sql.SQLNonTransientConnectionException;
@@ -66,7 +65,7 @@ final class Errors {
     private Errors() {}
 
     /** Whether SQLite could not parse the statement. It has no code for that, so only its message tells. */
-    static boolean isSyntaxError(SQLException e) {
+    private static boolean isSyntaxError(SQLException e) {
         return e instanceof SQLSyntaxErrorException
                 && String.valueOf(e.getMessage()).contains("syntax error");
     }
@@ -143,7 +142,6 @@ final class Errors {
             case "ARGS_INVALID", "RANGE" -> new SQLException(message, SqlStates.WRONG_PARAMETERS, code);
             case "UNAUTHORIZED", "HTTP_401", "TOO_MANY_GUESSES" ->
                 new SQLInvalidAuthorizationSpecException(message, SqlStates.INVALID_AUTHORIZATION);
-            case ServerError.UNSUPPORTED -> new SQLFeatureNotSupportedException(message, SqlStates.NOT_SUPPORTED);
             case "FORBIDDEN" -> new SQLException(message, SqlStates.INSUFFICIENT_PRIVILEGE);
             default -> Failures.raisedIn(message, code).orElseGet(() -> invalidSql(message, code));
         };

@@ -2,7 +2,6 @@ package io.lightraft.jdbc;
 
 import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.hrana.Deadline;
-import io.lightraft.jdbc.hrana.Features.Feature;
 import io.lightraft.jdbc.hrana.HranaStream;
 import io.lightraft.jdbc.hrana.RecordedReply;
 import io.lightraft.jdbc.hrana.RefusedException;
@@ -74,11 +73,6 @@ final class Sender {
         isolation = wanted;
     }
 
-    /** Whether a failure may mean that the node lacks a feature. Releases that name none show it by a syntax error. */
-    boolean mayLack(Feature feature, SQLException failure) {
-        return !stream.features().has(feature) && Errors.isSyntaxError(failure);
-    }
-
     /** Starts a new stream, and leaves the old one to the result set that still reads from it. */
     void renew() {
         stream = newStream();
@@ -137,9 +131,8 @@ final class Sender {
         ServerError error = RecordedReply.of(stream.run(set, false, null, call), stream, call)
                 .firstError();
         if (error != null) {
-            boolean isOld = !stream.features().has(Feature.READ_COMMITTED);
             stream.failOver();
-            throw new RefusedException(isOld ? ServerError.NO_READ_COMMITTED : error);
+            throw new RefusedException(error);
         }
         isolationOnNode = isolation;
         stream.connect(true, call);

@@ -2,7 +2,6 @@ package io.lightraft.jdbc;
 
 import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.hrana.Deadline;
-import io.lightraft.jdbc.hrana.Features.Feature;
 import io.lightraft.jdbc.hrana.ReplyReader;
 import io.lightraft.jdbc.hrana.ServerError;
 import io.lightraft.jdbc.hrana.Step;
@@ -59,16 +58,7 @@ final class TransactionStarter {
             return begin(prescribed, null, steps, firstSql, call);
         }
         Choice choice = concurrent ? policy.chooseConcurrent(firstSql.text()) : policy.chooseAuto(firstSql.text());
-        try {
-            return begin(choice.mode, choice, steps, firstSql, call);
-        } catch (SQLException e) {
-            if (choice.mode != BeginMode.CONCURRENT || !sender.mayLack(Feature.CONCURRENT, e)) {
-                throw e;
-            }
-            policy.concurrentIsUnsupported(); // by a node of an older release
-            choice = policy.chooseAuto(firstSql.text());
-            return begin(choice.mode, choice, steps, firstSql, call);
-        }
+        return begin(choice.mode, choice, steps, firstSql, call);
     }
 
     private ReplyReader begin(BeginMode mode, @Nullable Choice choice, List<Step> steps, ParsedSql firstSql, Call call)

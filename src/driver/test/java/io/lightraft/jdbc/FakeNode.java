@@ -23,15 +23,15 @@ final class FakeNode implements AutoCloseable {
 
     /** How the node speaks. Each answer is a real node's to a statement without rows, alone or after BEGIN. */
     enum Protocol {
-        /** As an older release, which knows no upgrade. */
+        /** As behind a proxy that allows no upgrade. */
         HTTP(
                 "{\"baton\":\"0.x\",\"base_url\":null}\n"
                         + "{\"type\":\"step_begin\",\"step\":0,\"cols\":[]}\n"
                         + "{\"type\":\"step_end\",\"affected_row_count\":1,\"last_insert_rowid\":null}\n",
                 "{\"type\":\"step_begin\",\"step\":1,\"cols\":[]}\n"
                         + "{\"type\":\"step_end\",\"affected_row_count\":1,\"last_insert_rowid\":null}\n",
-                "{\"type\":\"replication_index\",\"replication_index\":null}\n"),
-        FRAMES("C\0\0K\2\0", "C\2\0K\2\0", "Z\1\0\0");
+                "{\"type\":\"replication_index\",\"transaction_state\":87}\n"),
+        FRAMES("C\0\0K\2\0", "C\2\0K\2\0", "ZW\0\0");
 
         private final String firstStep;
         private final String secondStep;
@@ -55,6 +55,8 @@ final class FakeNode implements AutoCloseable {
     }
 
     private static final Pattern LENGTH = Pattern.compile("Content-Length: (\\d+)");
+
+    private static final String FEATURES = "heartbeat,transaction-state,concurrent,for-update,read-committed";
 
     private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final Protocol protocol;
@@ -81,6 +83,9 @@ final class FakeNode implements AutoCloseable {
 
     /** Whether the node is not ready, and says that a disk hangs. */
     volatile boolean diskHangs;
+
+    /** What the node names at {@code /readyz}. */
+    volatile String features = FEATURES;
 
     private final CountDownLatch closed = new CountDownLatch(1);
 
@@ -138,8 +143,13 @@ final class FakeNode implements AutoCloseable {
         Matcher length = LENGTH.matcher(head);
         if (!length.find()) {
             String status = diskHangs ? "503\r\nLightraft-Disk-Hung: true" : "200";
-            write(out, "HTTP/1.1 " + status + "\r\nContent-Length: 2\r\n\r\nok");
+            write(
+                    out,
+                    "HTTP/1.1 " + status + "\r\nLightraft-Features: " + features + "\r\nContent-Length: 2\r\n\r\nok");
             return true;
+        }
+        if (head.indexOf("Lightraft-Heartbeat") >= 0) {
+            return false;
         }
         String body = readBody(in, Integer.parseInt(length.group(1)));
         onNewStream.add(body.contains("\"baton\":null"));
@@ -150,16 +160,20 @@ final class FakeNode implements AutoCloseable {
         boolean isNew = true;
         boolean open = true;
         while (open) {
-            boolean hasStatements = in.readByte() == 'Q';
+            byte type = in.readByte();
+            if (type == 'H') {
+                continue;
+            }
             int length = in.readInt();
-            if (hasStatements) {
+            if (type == 'Q') {
                 String body = readBody(in, length);
                 onNewStream.add(isNew);
                 isNew = false;
                 open = answer(body, out);
             } else {
                 in.skipNBytes(length);
-                write(out, "Y\1");
+                // The length is a zigzag varint of two bytes.
+                write(out, type == 'O' ? "W\200\1" + FEATURES : "Y\1");
             }
         }
     }

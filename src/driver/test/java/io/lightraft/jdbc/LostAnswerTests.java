@@ -38,6 +38,13 @@ class LostAnswerTests {
         connect("");
     }
 
+    @Test
+    void aNodeThatLacksAFeatureIsRefused() {
+        node.features = "heartbeat,concurrent";
+
+        assertThatThrownBy(() -> connect("")).hasMessageContaining("too old for this driver");
+    }
+
     private void connect(String properties) throws SQLException {
         connection = DriverManager.getConnection(node.url() + properties);
         statement = connection.createStatement();

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** An error has the same code in every protocol, and keeps the phrase that clients of older releases match. */
+/** An error has the same code in every protocol, and the phrase that the manual lists. */
 @Timeout(120)
 class ErrorCodesTests {
 

@@ -7,12 +7,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.hrana.Deadline;
-import io.lightraft.jdbc.hrana.Features;
 import io.lightraft.jdbc.hrana.HranaStream;
 import io.lightraft.jdbc.hrana.ReplyReader;
 import io.lightraft.jdbc.hrana.Step;
 import io.lightraft.jdbc.hrana.TransactionState;
 import io.lightraft.jdbc.url.ConnectionUrl;
+import io.lightraft.server.DriverFeatures;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -173,12 +173,11 @@ class UpgradeTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"auto", "http"})
-    void theHandshakeNamesTheFeaturesAndEachReplyTheStateOfTheTransaction(String protocol) throws Exception {
+    void eachReplyHasTheStateOfTheTransaction(String protocol) throws Exception {
         ConnectionUrl url = new ConnectionUrl(node.url + ADMIN + "&protocol=" + protocol, new Properties());
         try (HranaStream stream = HranaStream.to(url.cluster(), "linearizable")) {
             stream.connect(false, new Call(Deadline.NONE));
 
-            assertThat(stream.features()).isEqualTo(Features.ALL);
             assertThat(stateAfter(stream, "BEGIN CONCURRENT")).isEqualTo(TransactionState.READING);
             assertThat(stateAfter(stream, "INSERT INTO t VALUES(1)")).isEqualTo(TransactionState.WRITING);
             assertThat(stateAfter(stream, "CREATE TABLE more(x)")).isEqualTo(TransactionState.LOCKED);
@@ -327,9 +326,7 @@ class UpgradeTests {
 
             send(socket, frame);
 
-            assertThat(new String(socket.getInputStream().readAllBytes(), ISO_8859_1))
-                    .startsWith("E")
-                    .contains("invalid frame", "REQUEST_INVALID");
+            assertThat(rest(socket)).startsWith("E").contains("invalid frame", "REQUEST_INVALID");
         }
     }
 
@@ -344,8 +341,7 @@ class UpgradeTests {
             socket.shutdownOutput();
 
             // The node closes its side when the session has ended.
-            assertThat(new String(socket.getInputStream().readAllBytes(), ISO_8859_1))
-                    .endsWith("Z\1\0\0");
+            assertThat(rest(socket)).endsWith("ZL\0\0");
             await().atMost(Duration.ofSeconds(10)).until(() -> !hasTransaction("abandoned"));
         }
     }
@@ -355,7 +351,31 @@ class UpgradeTests {
         return "\0" + (char) (2 * sql.length()) + sql + "\0";
     }
 
+    @Test
+    void aClientThatNamesNoFeaturesIsRefused() throws Exception {
+        try (Socket socket = upgraded()) {
+            send(socket, "O\10none\0");
+
+            assertThat(rest(socket)).startsWith("E").contains("the driver is too old");
+        }
+    }
+
+    /** Returns what the node sends until it hangs up, without heartbeats. */
+    private static String rest(Socket socket) throws IOException {
+        return new String(socket.getInputStream().readAllBytes(), ISO_8859_1).replace("H\1", "");
+    }
+
     private static Socket openSession() throws IOException {
+        Socket socket = upgraded();
+        String features = "heartbeat,transaction-state";
+        send(socket, "O\10none\0" + (char) (2 * features.length()) + features);
+        String welcome = "W\200\1" + DriverFeatures.ALL;
+        assertThat(new String(socket.getInputStream().readNBytes(welcome.length()), ISO_8859_1))
+                .isEqualTo(welcome);
+        return socket;
+    }
+
+    private static Socket upgraded() throws IOException {
         int port = URI.create(node.url.replace("jdbc:", "")).getPort();
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
         socket.setSoTimeout((int) PATIENCE.toMillis());
@@ -363,8 +383,6 @@ class UpgradeTests {
                 + "\r\nConnection: Upgrade\r\nUpgrade: lightraft/1\r\n\r\n";
         socket.getOutputStream().write(request.getBytes(ISO_8859_1));
         assertThat(head(socket.getInputStream())).startsWith("HTTP/1.1 101");
-        send(socket, "O\10none\0");
-        assertThat(socket.getInputStream().readNBytes(2)).containsExactly('Y', 1);
         return socket;
     }
 

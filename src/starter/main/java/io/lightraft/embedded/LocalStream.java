@@ -3,7 +3,6 @@ package io.lightraft.embedded;
 import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.hrana.Column;
 import io.lightraft.jdbc.hrana.Deadline;
-import io.lightraft.jdbc.hrana.Features;
 import io.lightraft.jdbc.hrana.HranaStream;
 import io.lightraft.jdbc.hrana.LocalNode;
 import io.lightraft.jdbc.hrana.NodeException;
@@ -66,11 +65,6 @@ final class LocalStream implements HranaStream {
     @Override
     public boolean isNew() {
         return session == null;
-    }
-
-    @Override
-    public Features features() {
-        return Features.ALL;
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.lightraft.cli.changes;
 
 import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
-
 import io.lightraft.cli.remote.NodeClient;
 import io.lightraft.cli.remote.NodeFinder;
 import io.lightraft.cli.remote.Transfers;
@@ -116,7 +115,7 @@ final class FeedNodes implements AutoCloseable {
 
     private static IOException explain(NodeClient.ErrorResponse error) {
         if (error.status() == HTTP_NOT_FOUND) {
-            return new Refusal("there is no change feed at this URL. Check its path, or upgrade the node");
+            return new Refusal("there is no change feed at this URL. Check its path");
         }
         String message = Objects.toString(error.getMessage(), "");
         return Refusal.ifPermanent(error.status(), message.isEmpty() ? "HTTP " + error.status() : message);

@@ -1,7 +1,6 @@
 package io.lightraft.cli.remote;
 
 import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
-
 import io.lightraft.cli.command.ProgressLine;
 import io.lightraft.jdbc.hrana.ErrorCause;
 import io.lightraft.jdbc.hrana.NodeResponse;
@@ -74,7 +73,7 @@ final class ImportUpload {
 
     private static @Nullable String reason(NodeResponse refusal) {
         if (refusal.status() == HTTP_NOT_FOUND) {
-            return "the URL has a wrong path, or the node runs an older release that does not support this import. Check the URL, or upgrade all nodes.";
+            return "there is no node at this URL. Check its path.";
         }
         try {
             byte[] body = refusal.body().readAllBytes();

@@ -143,24 +143,15 @@ final class RemoteSession {
         }
         try {
             baton = PortableBaton.of(new Session.State(lastInsertRowid, changes, settings, false));
-            execute(List.of());
-            if (baton == null) { // a node of an older release
-                execute(pragmas());
+            if (execute(List.of()).inTransaction()) { // a node that doesn't report the state of transactions
+                throw new RequestFailure(
+                        RequestFailure.Kind.REFUSED,
+                        "the node runs a release that is too old for this program. Upgrade it, or use its own program");
             }
         } catch (RequestFailure e) {
             baton = null;
             throw e.kind() == RequestFailure.Kind.LOST ? unreachable() : e;
         }
-    }
-
-    private List<Statement> pragmas() {
-        List<Statement> pragmas = new ArrayList<>();
-        for (Setting setting : Setting.values()) {
-            if (settings.has(setting) || setting == Setting.FOREIGN_KEYS) {
-                pragmas.add(Statement.of("PRAGMA " + setting.pragma() + "=" + settings.has(setting)));
-            }
-        }
-        return pragmas;
     }
 
     /** Follows the effect of a statement that has succeeded, and whose rows are read. */

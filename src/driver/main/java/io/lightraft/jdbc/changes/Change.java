@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param key the columns that identify the row
  * @param before the old row of an UPDATE or DELETE, otherwise null
  * @param after the new row of an INSERT or UPDATE, otherwise null
- * @param columns for a SCHEMA change, the columns that rows have from now on; otherwise empty, as from an older server
+ * @param columns for a SCHEMA change, the columns that rows have from now on; otherwise empty
  */
 public record Change(
         String position,

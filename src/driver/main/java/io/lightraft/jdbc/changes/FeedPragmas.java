@@ -59,7 +59,7 @@ final class FeedPragmas {
 
     static List<String> watched(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement();
-                ResultSet rows = query(statement, "PRAGMA watch")) {
+                ResultSet rows = statement.executeQuery("PRAGMA watch")) {
             List<String> tables = new ArrayList<>();
             while (rows.next()) {
                 tables.add(rows.getString("name"));
@@ -70,7 +70,7 @@ final class FeedPragmas {
 
     /** Returns empty if the arguments name a consumer, and another reader holds that name. */
     static Optional<Page> changes(Statement statement, String arguments, DateTimes dateTimes) throws SQLException {
-        try (ResultSet rows = query(statement, sql("changes", arguments))) {
+        try (ResultSet rows = statement.executeQuery(sql("changes", arguments))) {
             List<Change> changes = new ArrayList<>();
             while (rows.next()) {
                 String op = rows.getString("op");
@@ -88,14 +88,6 @@ final class FeedPragmas {
         } catch (SQLException e) {
             throw translate(e);
         }
-    }
-
-    /** Older nodes ignore a PRAGMA that they don't know, as SQLite does. */
-    private static ResultSet query(Statement statement, String sql) throws SQLException {
-        if (!statement.execute(sql)) {
-            throw new SQLNonTransientException("The server has no change feed. Upgrade all nodes first.", "42000");
-        }
-        return statement.getResultSet();
     }
 
     private static SQLException translate(SQLException e) {
@@ -124,13 +116,7 @@ final class FeedPragmas {
                 names(row.getBytes("key")),
                 row(row.getBytes("before"), dateTimes),
                 row(row.getBytes("after"), dateTimes),
-                kind == Change.Op.SCHEMA ? columns(row) : List.of());
-    }
-
-    private static List<String> columns(ResultSet row) throws SQLException, IOException {
-        // An older server's result ends with the column "after".
-        boolean isOlderServer = row.getMetaData().getColumnCount() <= row.findColumn("after");
-        return isOlderServer ? List.of() : names(row.getBytes("columns"));
+                kind == Change.Op.SCHEMA ? names(row.getBytes("columns")) : List.of());
     }
 
     private static List<String> names(byte @Nullable [] text) throws IOException {

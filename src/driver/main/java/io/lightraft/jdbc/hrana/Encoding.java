@@ -15,9 +15,6 @@ sealed interface Encoding permits FrameEncoding, JsonEncoding {
         T on(Encoding encoding) throws IOException;
     }
 
-    /** What the node has said in the handshake. */
-    Features features();
-
     /** See {@link HranaStream#run}. */
     ReplyReader run(List<Step> steps, boolean whole, @Nullable String key, Call call) throws IOException;
 

@@ -13,7 +13,6 @@ final class FrameEncoding implements Encoding {
     private final NodeSocket socket;
     private final FrameOutput out = new FrameOutput();
     private final FrameInput in;
-    private Features features = Features.UNSTATED;
 
     private FrameEncoding(RemoteStream stream, NodeSocket socket) {
         this.stream = stream;
@@ -33,21 +32,13 @@ final class FrameEncoding implements Encoding {
         frames.out.begin(Frames.OPEN);
         frames.out.text(stream.level);
         frames.out.optionalText(portableBaton);
-        frames.out.text(Features.ALL.names()); // an older release ignores this, and only confirms
+        frames.out.text(Features.NAMES);
         frames.exchange(deadline);
-        byte type = frames.in.next();
-        if (type == Frames.WELCOME) {
-            frames.features = Features.parse(frames.in.text());
-        } else if (type != Frames.CONFIRMATION || !frames.in.flag()) {
+        if (frames.in.next() != Frames.WELCOME || !Features.areAmong(frames.in.text())) {
             throw new IOException("the node did not open a session");
         }
         socket.markAnswered();
         return frames;
-    }
-
-    @Override
-    public Features features() {
-        return features;
     }
 
     @Override

@@ -5,19 +5,19 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 
-/** How the two ends of a socket show each other that they are alive. The handshake decides. */
+/** How the two ends of a socket show each other that they are alive. */
 enum Heartbeat {
     /** Both send a frame on the socket itself. */
     FRAME(1_000),
     /** The driver asks on a second socket about its HTTP request, since a proxy may hold back an unfinished reply. */
     REQUEST(1_000),
-    /** The driver asks on a second socket only whether the node is alive. That works for every release and route. */
+    /** A command asks on a second socket only whether its node is alive, which suits uploads and downloads too. */
     PROBE(5_000);
 
     private static final String HEADER = "Lightraft-Heartbeat";
     private static final long TIMEOUT_MILLIS = 5_000;
 
-    /** Behind a load balancer a heartbeat may reach an older release, for which this pipeline does nothing. */
+    /** The header makes it a heartbeat. As a pipeline, it would do nothing. */
     private static final String BODY = "{\"requests\":[{\"type\":\"close\"}]}";
 
     final int intervalMillis;

@@ -36,9 +36,6 @@ public interface HranaStream extends Closeable {
     /** Whether nothing has run on this stream yet, so that it has only the node's default settings. */
     boolean isNew();
 
-    /** What the node supports that the stream was last connected to. */
-    Features features();
-
     /**
      * Checks that the node is ready, and switches to another node if not. The first call also checks the login.
      *

@@ -1,6 +1,5 @@
 package io.lightraft.jdbc.hrana;
 
-import io.lightraft.jdbc.hrana.Features.Feature;
 import io.lightraft.jdbc.hrana.NodeException.Reason;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -14,17 +13,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hrana over HTTP, which every release of the server speaks and every proxy passes on. The node identifies the stream by
+ * Hrana over HTTP, which every proxy passes on. The node identifies the stream by
  * a baton, and sends a new baton with each answer. Any other node can forward a request to that node.
  */
 final class JsonEncoding implements Encoding {
 
     /** After a baton, this makes the node end the stream's transaction first. */
     private static final String AFTER_COMMIT = ".committed";
-
-    /** An empty statement that runs only outside a transaction. Only its error tells whether an older node has one open. */
-    private static final String AUTOCOMMIT_PROBE =
-            "{\"condition\":{\"type\":\"is_autocommit\"},\"stmt\":{\"sql\":\"\"}}";
 
     private final NetworkStream stream;
     private final StreamState state;
@@ -37,12 +32,7 @@ final class JsonEncoding implements Encoding {
         this.stream = stream;
         this.socket = socket;
         state = stream.state;
-        nameHeader = socket.features().has(Feature.HEARTBEAT) ? "Lightraft-Request: " + socket.name + "\r\n" : "";
-    }
-
-    @Override
-    public Features features() {
-        return socket.features();
+        nameHeader = stream instanceof RemoteStream ? "Lightraft-Request: " + socket.name + "\r\n" : "";
     }
 
     @Override
@@ -51,10 +41,10 @@ final class JsonEncoding implements Encoding {
         for (int i = 0; i < steps.size(); i++) {
             write(steps.get(i), i, json);
         }
-        json.raw(AUTOCOMMIT_PROBE).raw("]}}");
+        json.raw("]}}");
         InputStream body = post("/v3/cursor", key == null ? "" : "Idempotency-Key: " + key + "\r\n", json, call);
         InputStream input = whole ? new ByteArrayInputStream(body.readAllBytes()) : body;
-        return new JsonReply(stream, socket, input, steps.size(), call);
+        return new JsonReply(stream, socket, input, call);
     }
 
     private JsonWriter begin() {
@@ -64,7 +54,7 @@ final class JsonEncoding implements Encoding {
     }
 
     private static void write(Step step, int index, JsonWriter json) {
-        json.raw("{");
+        json.raw(index == 0 ? "{" : ",{");
         switch (step.when()) {
             case ALWAYS -> {}
             case AFTER_SUCCESS ->
@@ -85,7 +75,7 @@ final class JsonEncoding implements Encoding {
             }
             json.raw("]");
         }
-        json.raw("}},");
+        json.raw("}}");
     }
 
     @Override

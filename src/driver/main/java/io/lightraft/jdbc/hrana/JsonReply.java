@@ -19,16 +19,13 @@ final class JsonReply extends ReplyReader {
     private final NodeSocket socket;
     private final JsonReader json;
     private final Call call;
-    private final int probeStep;
 
     /** Whether the last line has come. A proxy may give a cut reply a proper end. */
     private boolean isWhole;
 
-    /** @param probeStep the step that the encoding has added, to learn whether a transaction is open */
-    JsonReply(NetworkStream stream, NodeSocket socket, InputStream body, int probeStep, Call call) throws IOException {
+    JsonReply(NetworkStream stream, NodeSocket socket, InputStream body, Call call) throws IOException {
         super(stream, call);
         this.socket = socket;
-        this.probeStep = probeStep;
         this.stream = stream;
         this.json = new JsonReader(body);
         this.call = call;
@@ -47,13 +44,6 @@ final class JsonReply extends ReplyReader {
         isWhole = type.equals("replication_index");
         if (type.equals("error")) {
             throw new RefusedException(error == null ? NO_REASON : error);
-        }
-        if (step == probeStep) {
-            if (error != null && error.is(ServerError.NO_STATEMENT)) { // the probe has run
-                transaction = TransactionState.NONE;
-            }
-            error = null;
-            return Part.OTHER;
         }
         return switch (type) {
             case "step_begin" -> Part.BEGIN;

@@ -55,7 +55,6 @@ final class NodeSocket implements Closeable {
     private long usedNanos = System.nanoTime();
     private volatile long sentNanos = usedNanos;
     private volatile boolean answered = true;
-    private Features features = Features.UNSTATED;
     private boolean upgraded;
 
     private NodeSocket(Route route, Route.Sockets sockets) throws IOException {
@@ -157,17 +156,14 @@ final class NodeSocket implements Closeable {
         }
     }
 
-    /** Begins the handshake: asks whether the node is ready, and learns what it supports. */
+    /** Begins the handshake: asks whether the node is ready, and refuses one that lacks what the driver needs. */
     NodeResponse askReady(Deadline deadline) throws IOException {
         NodeResponse answer = get("/readyz", deadline);
-        String names = answer.header("Lightraft-Features");
-        features = names == null ? Features.UNSTATED : Features.parse(names);
+        if (answer.isOk() && !Features.areAmong(answer.header("Lightraft-Features"))) {
+            throw new IOException(node + " runs a release that is too old for this driver, or is not Lightraft."
+                    + " Upgrade the cluster first. A proxy must pass on the header Lightraft-Features");
+        }
         return answer;
-    }
-
-    /** What the node has said at {@link #askReady}. */
-    Features features() {
-        return features;
     }
 
     /** Asks the node to switch to frames. If it declines, the socket still speaks HTTP, unless it was closed. */
@@ -326,8 +322,6 @@ final class NodeSocket implements Closeable {
 
     /** Opens a second socket on the same route. */
     NodeSocket connectAgain(Deadline deadline) throws IOException {
-        NodeSocket other = connect(route, deadline);
-        other.features = features;
-        return other;
+        return connect(route, deadline);
     }
 }

@@ -1,6 +1,5 @@
 package io.lightraft.jdbc.hrana;
 
-import io.lightraft.jdbc.hrana.Features.Feature;
 import io.lightraft.jdbc.hrana.NodeException.Reason;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -39,7 +38,6 @@ final class RemoteStream extends NetworkStream {
     /** Whether the socket was opened in the middle of a transaction, so that its node may only forward the session. */
     private boolean onOtherNode;
 
-    private Features features = Features.UNSTATED;
     private boolean loginChecked;
     private boolean prefersLeader;
 
@@ -65,11 +63,6 @@ final class RemoteStream extends NetworkStream {
         }
         link = newLink(call);
         onOtherNode = continuesTransaction;
-    }
-
-    @Override
-    public Features features() {
-        return features;
     }
 
     private boolean mayKeep(Link now, boolean continuesTransaction, Call call) {
@@ -118,8 +111,7 @@ final class RemoteStream extends NetworkStream {
     }
 
     private Link watched(NodeSocket socket, Encoding encoding, Heartbeat heartbeat) {
-        features = encoding.features();
-        socket.watch.use(features.has(Feature.HEARTBEAT) ? heartbeat : Heartbeat.PROBE, nodes.alternatives(cluster));
+        socket.watch.use(heartbeat, nodes.alternatives(cluster));
         return new Link(socket, encoding);
     }
 
@@ -262,7 +254,7 @@ final class RemoteStream extends NetworkStream {
         state.portableBaton = null;
         state.mayDeferCommit = false;
         try {
-            if (whole && features.has(Feature.HEARTBEAT)) {
+            if (whole) {
                 link().socket.allowOvertime(call.outcomeDeadline());
             }
             boolean isUnkeyedWrite = whole && key == null;

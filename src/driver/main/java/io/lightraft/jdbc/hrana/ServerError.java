@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * An error that a node has reported.
  *
  * @param message the message, from SQLite or from Lightraft
- * @param code a code such as {@code SQLITE_CONSTRAINT} or {@code OUTCOME_UNKNOWN}; empty in an older node's HTTP results
+ * @param code a code such as {@code SQLITE_CONSTRAINT} or {@code OUTCOME_UNKNOWN}
  * @param extendedCode a more specific code, such as {@code SQLITE_CONSTRAINT_UNIQUE} or {@code POSITION_MOVED}, or null
  */
 public record ServerError(
@@ -42,18 +42,9 @@ public record ServerError(
             "UNAUTHORIZED",
             null);
 
-    public static final String UNSUPPORTED = "UNSUPPORTED";
-
-    public static final ServerError NO_READ_COMMITTED = new ServerError(
-            "The node runs a release without isolation=read-committed. Upgrade all nodes, or remove the property.",
-            UNSUPPORTED,
-            null);
-
     /** What a node answers to such a text, which a socket can't carry to it. */
     public static final ServerError UNPAIRED_SURROGATE =
             new ServerError("text contains an unpaired surrogate, and can't be stored as UTF-8", "BLOCKED", null);
-
-    public static final String NO_STATEMENT = "SQL_NO_STATEMENT";
 
     /** Whether the error is specific to this node, so that another node may run the request. */
     public boolean isNodeUnavailable() {

@@ -57,12 +57,6 @@ public final class SingleNodeStream extends NetworkStream {
         return readParameters;
     }
 
-    /** It makes no handshake. */
-    @Override
-    public Features features() {
-        return Features.UNSTATED;
-    }
-
     /** Opens a socket unless there is a usable one. The other methods do so too. */
     @Override
     public void connect(boolean continuesTransaction, Call call) throws IOException {

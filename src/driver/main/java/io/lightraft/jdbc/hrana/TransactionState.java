@@ -11,7 +11,7 @@ public enum TransactionState {
     LOCKED,
     /** It was rolled back, and statements fail until the client ends it. */
     FAILED,
-    /** It is in any of the other states but {@link #NONE}. An older release says no more. */
+    /** It is in any of the other states but {@link #NONE}, and the node has not said in which. */
     OPEN;
 
     static TransactionState of(int code) {

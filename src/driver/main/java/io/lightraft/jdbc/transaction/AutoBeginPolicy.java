@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -37,9 +36,6 @@ public final class AutoBeginPolicy {
 
     private static final int MAX_KINDS = 1_000;
 
-    /** How long to assume that the cluster still lacks BEGIN CONCURRENT. It may be in the middle of an upgrade. */
-    private static final long UNSUPPORTED_NANOS = TimeUnit.SECONDS.toNanos(10);
-
     private static final Map<Set<Host>, AutoBeginPolicy> CLUSTERS = new ConcurrentHashMap<>();
 
     private final LongSupplier clock;
@@ -50,15 +46,12 @@ public final class AutoBeginPolicy {
     /** The key of the kind that this thread is about to retry. */
     private final ThreadLocal<@Nullable Integer> retry = new ThreadLocal<>();
 
-    private volatile long supportedFromNanos;
-
     public static AutoBeginPolicy of(List<Host> cluster) {
         return CLUSTERS.computeIfAbsent(Set.copyOf(cluster), hosts -> new AutoBeginPolicy(System::nanoTime));
     }
 
     AutoBeginPolicy(LongSupplier clock) {
         this.clock = clock;
-        supportedFromNanos = clock.getAsLong();
     }
 
     /** Chooses for {@code begin=auto}. May wait to see what another transaction with the same first statement does. */
@@ -68,8 +61,7 @@ public final class AutoBeginPolicy {
 
     /** Chooses for {@code begin=concurrent}. */
     public Choice chooseConcurrent(String firstSql) {
-        boolean supported = clock.getAsLong() - supportedFromNanos >= 0;
-        return supported ? choose(firstSql, kind -> BeginMode.CONCURRENT) : chooseAuto(firstSql);
+        return choose(firstSql, kind -> BeginMode.CONCURRENT);
     }
 
     private Choice choose(String firstSql, Function<TransactionKind, BeginMode> withoutConflicts) {
@@ -116,11 +108,6 @@ public final class AutoBeginPolicy {
     private void forgetUnusedKinds() {
         kinds.values().removeIf(kind -> !kind.used);
         kinds.values().forEach(kind -> kind.used = false);
-    }
-
-    /** Records that an old node has refused BEGIN CONCURRENT. For a while, modes are chosen as for {@code begin=auto}. */
-    public void concurrentIsUnsupported() {
-        supportedFromNanos = clock.getAsLong() + UNSUPPORTED_NANOS;
     }
 
     /** The mode of one transaction, and where to report how it went. */

@@ -29,7 +29,7 @@ public final class Transaction {
     /** Where to report how the transaction went. Null if the program has chosen the mode, or after a report. */
     private @Nullable Choice choice;
 
-    /** What the node has last reported. Until a statement is answered, and with an older node, the most it can be. */
+    /** What the node has last reported. Until a statement is answered, the most it can be. */
     private TransactionState onNode = TransactionState.NONE;
 
     /** Whether the program asked for IMMEDIATE. Then the driver never releases the write lock. */

@@ -117,15 +117,6 @@ class AutoBeginPolicyTests {
     }
 
     @Test
-    void concurrentActsLikeAutoWhileTheClusterLacksIt() {
-        modes.concurrentIsUnsupported();
-        assertThat(concurrent(WRITE).mode).isEqualTo(IMMEDIATE);
-        assertThat(concurrent(READ).mode).isEqualTo(DEFERRED);
-        pass(Duration.ofSeconds(10));
-        assertThat(concurrent(WRITE).mode).isEqualTo(CONCURRENT);
-    }
-
-    @Test
     void aFloodOfDistinctStatementsDisplacesOnlyUnusedKinds() {
         TransactionKind used = concurrent(READ).kind;
         TransactionKind unused = concurrent(WRITE).kind;

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  */
 public record ApplicationName(String text) {
 
-    /** Has the name, percent-encoded. Older releases ignore it. */
+    /** Has the name, percent-encoded. */
     public static final String HEADER = "Lightraft-Application";
 
     public static final ApplicationName NONE = new ApplicationName("");

@@ -129,7 +129,7 @@ final class FrameReader {
         throw invalid("a number is too long");
     }
 
-    /** Whether fields follow that older clients don't send. */
+    /** Whether another field follows. */
     boolean hasMore() {
         return at < body.length;
     }

@@ -11,7 +11,6 @@ import io.lightraft.server.access.UserRole;
 import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.memory.HeapCost;
-import io.lightraft.sql.transaction.protocol.TransactionStatus;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -45,10 +44,6 @@ final class FrameSession implements UpgradedConnection.Handler {
     private volatile @Nullable ClientStream stream;
 
     private ReadLevel level = ReadLevel.LINEARIZABLE;
-
-    // What the client has said in the handshake.
-    private boolean sendsHeartbeats;
-    private boolean knowsStates;
 
     /** Null between requests. */
     private volatile @Nullable RunningRequest running;
@@ -126,19 +121,14 @@ final class FrameSession implements UpgradedConnection.Handler {
         if (baton != null && !PortableBaton.isPortable(baton)) {
             throw ClientStreams.expired();
         }
+        List<String> features = request.hasMore() ? List.of(request.text().split(",", MAX_FEATURES)) : List.of();
+        if (!features.containsAll(DriverFeatures.REQUIRED)) {
+            throw FrameReader.invalid("the driver is too old for this node. Upgrade it");
+        }
         stream = endpoint.streams.take(baton);
         endpoint.sessionOpened();
-        if (!request.hasMore()) {
-            reply.confirm(true);
-            return;
-        }
-        List<String> features = List.of(request.text().split(",", MAX_FEATURES));
-        sendsHeartbeats = features.contains(DriverFeatures.HEARTBEAT);
-        knowsStates = features.contains(DriverFeatures.TRANSACTION_STATE);
         reply.welcome(DriverFeatures.ALL);
-        if (sendsHeartbeats) {
-            endpoint.heartbeats.add(this);
-        }
+        endpoint.heartbeats.add(this);
     }
 
     /** Answers a frame of an open session. Returns whether the connection stays open. */
@@ -214,9 +204,7 @@ final class FrameSession implements UpgradedConnection.Handler {
         RunningRequest request = Objects.requireNonNull(running);
         request.runsOn(opened);
         Runnable stopWatching = endpoint.clients.watch(
-                () -> connection.isClientGone(request::heardFromClient)
-                        || (sendsHeartbeats && request.hasLeaseExpired()),
-                opened::cancel);
+                () -> connection.isClientGone(request::heardFromClient) || request.hasLeaseExpired(), opened::cancel);
         try {
             work.run();
         } finally {
@@ -225,16 +213,11 @@ final class FrameSession implements UpgradedConnection.Handler {
         if (hasClientVanished(request)) {
             throw new IOException("the client is silent, and its open transaction would block other writers");
         }
-        reply.end(transactionCode(opened.transactionStatus()), hints.mayDeferCommit(), hints.portableBaton());
-    }
-
-    /** An older client learns only whether a transaction is open. */
-    private byte transactionCode(TransactionStatus status) {
-        return knowsStates || status == TransactionStatus.NONE ? Frames.codeOf(status) : 1;
+        reply.end(Frames.codeOf(opened.transactionStatus()), hints.mayDeferCommit(), hints.portableBaton());
     }
 
     private boolean hasClientVanished(RunningRequest request) {
-        if (!sendsHeartbeats || !request.isClientSilent(endpoint.node)) {
+        if (!request.isClientSilent(endpoint.node)) {
             return false;
         }
         // If this node has paused, the client's heartbeats are still unread.

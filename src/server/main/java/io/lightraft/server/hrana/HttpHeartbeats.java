@@ -30,7 +30,7 @@ final class HttpHeartbeats {
 
     private static final long PEER_TIMEOUT_MILLIS = 500;
 
-    /** A node of an older release takes a heartbeat for this pipeline, which does nothing. */
+    /** The header makes it a heartbeat. As a pipeline, it would do nothing. */
     private static final String BODY = "{\"requests\":[{\"type\":\"close\"}]}";
 
     private enum Answer {

@@ -51,7 +51,6 @@ public final class HttpApi {
                         UserRole.WRITE,
                         ImportEndpoint.PARAMETERS,
                         new ImportEndpoint(loads, clients, false)),
-                // An older node answers 404 here, whereas it would ignore dry-run and import the file.
                 post(
                         "/db/preview-import",
                         UserRole.WRITE,
