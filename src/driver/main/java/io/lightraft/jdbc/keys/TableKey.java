@@ -8,12 +8,15 @@ import io.lightraft.jdbc.syntax.Expression.Reference;
 import io.lightraft.jdbc.syntax.Syntax;
 import io.lightraft.jdbc.syntax.SyntaxTree;
 import io.lightraft.jdbc.text.CreateTable;
+import io.lightraft.jdbc.text.Declaration;
 import io.lightraft.jdbc.text.SqlNames;
 import io.lightraft.jdbc.text.TableColumn;
 import io.lightraft.jdbc.value.DeclaredType;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -66,13 +69,23 @@ public record TableKey(List<String> columns, List<String> primaryKey, boolean is
 
     static List<TableColumn> columnsOf(String table, List<@Nullable Object[]> rows) throws SQLException {
         List<TableColumn> columns = new ArrayList<>();
+        Optional<CreateTable> definition = definitionsOf(rows).stream()
+                .flatMap(sql -> Stream.ofNullable(CreateTable.parse(sql)))
+                .findFirst();
+        Map<String, Declaration> declarations =
+                definition.map(Declaration::byColumn).orElse(Map.of());
         for (@Nullable Object[] row : columnRows(rows)) {
             DeclaredType type = DeclaredType.of((String) row[DECLARED_TYPE]);
             if (type.isBoolean() && holdsWords(String.valueOf(row[NAME]), definitionsOf(rows))) {
                 type = DeclaredType.of("TEXT");
             }
             columns.add(new TableColumn(
-                    table, String.valueOf(row[NAME]), type, isTrue(row[IS_GENERATED]), isTrue(row[HAS_DEFAULT])));
+                    table,
+                    String.valueOf(row[NAME]),
+                    type,
+                    isTrue(row[IS_GENERATED]),
+                    isTrue(row[HAS_DEFAULT]),
+                    declarations.getOrDefault(String.valueOf(row[NAME]), Declaration.NONE)));
         }
         return List.copyOf(columns);
     }

@@ -107,13 +107,4 @@ final class BaseColumns {
         }
         return tables.getOrDefault(name, Optional.empty());
     }
-
-    /** Returns the "VARCHAR(20)" of a column's constraint "title fits VARCHAR(20)", or "". */
-    static String limitOf(CreateTable.Column column) {
-        return column.constraints().stream()
-                .filter(CreateTable.Constraint::isTypeLimit)
-                .map(limit -> limit.name().substring(limit.name().lastIndexOf(" fits ") + " fits ".length()))
-                .findFirst()
-                .orElse("");
-    }
 }

@@ -5,6 +5,7 @@ import io.lightraft.jdbc.postgres.Types.Typed;
 import io.lightraft.jdbc.syntax.Dialect;
 import io.lightraft.jdbc.syntax.Names;
 import io.lightraft.jdbc.syntax.SyntaxTree;
+import io.lightraft.jdbc.text.Declaration;
 import io.lightraft.jdbc.text.TableColumn;
 import io.lightraft.jdbc.value.DeclaredType;
 import java.sql.SQLException;
@@ -16,51 +17,72 @@ import java.util.Optional;
 /** The types of the columns of tables and views. SQLite declares none for what a view computes, so that is inferred. */
 final class CatalogTypes implements Types.Columns {
 
+    private record View(List<Names.Column> row, Types types) {}
+
     private final TableColumn.Catalog catalog;
     private final Map<TableColumn, Typed> known = new HashMap<>();
+    private final Map<String, Optional<View>> views = new HashMap<>();
 
     CatalogTypes(TableColumn.Catalog catalog) {
         this.catalog = catalog;
     }
 
+    TableColumn column(Names.Stored stored) throws SQLException {
+        return catalog.columns(stored.table().name().text()).get(stored.index());
+    }
+
     @Override
     public Typed typeOf(Names.Stored stored) throws SQLException {
-        TableColumn column = catalog.columns(stored.table().name().text()).get(stored.index());
-        Optional<SyntaxTree> view = known.containsKey(column) || !column.type().mayBeComputed()
-                ? Optional.empty()
-                : catalog.view(column.table());
-        if (view.isPresent()) {
-            Names names = catalog.names(view.get());
-            List<Names.Column> row = names.columns(view.get().root());
-            if (stored.index() < row.size()) {
-                known.put(
-                        column,
-                        new Types(names, this, Dialect.SQLITE, ParameterTypes.NONE).typed(row.get(stored.index())));
+        TableColumn column = column(stored);
+        boolean mayHideType = column.type().mayBeComputed()
+                || isLoose(DataType.of(column.type().name()));
+        Optional<View> view = known.containsKey(column) || !mayHideType ? Optional.empty() : view(column.table());
+        if (view.isPresent() && stored.index() < view.get().row.size()) {
+            Typed selected = view.get().types.typed(view.get().row.get(stored.index()));
+            if (column.type().mayBeComputed() || selected.isCertain()) {
+                known.put(column, selected);
             }
         }
         return typeOf(column);
     }
 
+    private Optional<View> view(String name) throws SQLException {
+        if (!views.containsKey(name)) {
+            Optional<View> view = Optional.empty();
+            SyntaxTree tree = catalog.view(name).orElse(null);
+            if (tree != null) {
+                Names names = catalog.names(tree);
+                view = Optional.of(new View(
+                        names.columns(tree.root()), new Types(names, this, Dialect.SQLITE, ParameterTypes.NONE)));
+            }
+            views.put(name, view);
+        }
+        return views.getOrDefault(name, Optional.empty());
+    }
+
     @Override
     public boolean isComputed(Names.Stored stored) throws SQLException {
-        return catalog.columns(stored.table().name().text())
-                .get(stored.index())
-                .type()
-                .mayBeComputed();
+        return column(stored).type().mayBeComputed();
     }
 
     Typed typeOf(TableColumn column) throws SQLException {
         Typed typed = known.get(column);
         if (typed == null) {
             DeclaredType declared = column.type();
+            Declaration declaration = column.declaration();
             String size = declared.hasScale() ? "(" + declared.precision() + "," + declared.scale() + ")" : "";
-            DataType type = DataType.of(declared.name() + size);
-            for (String definition : type.is(Kind.TEXT) ? catalog.definitions(column.table()) : List.<String>of()) {
-                type = DataType.ofColumn(column.name(), type, definition);
-            }
-            typed = Typed.of(type);
+            DataType named = DataType.of(declared.name() + size);
+            String definitions = named.is(Kind.TEXT) ? String.join(";", catalog.definitions(column.table())) : "";
+            DataType type = DataType.ofColumn(column.name(), named, definitions).with(declaration);
+            boolean isStrict = declaration.hasSchema() || !declaration.limit().isEmpty();
+            typed = Typed.of(type).guessedIf(!isStrict && isLoose(type));
             known.put(column, typed);
         }
         return typed;
+    }
+
+    /** Whether SQLite's own SQL uses the type for others too. */
+    private static boolean isLoose(DataType type) {
+        return type.is(Kind.TEXT, Kind.INTEGER, Kind.FLOAT, Kind.BYTES);
     }
 }

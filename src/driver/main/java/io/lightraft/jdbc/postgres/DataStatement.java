@@ -27,6 +27,7 @@ import io.lightraft.jdbc.syntax.Syntax.Update;
 import io.lightraft.jdbc.syntax.SyntaxTree;
 import io.lightraft.jdbc.text.Comparison;
 import io.lightraft.jdbc.text.CreateTable;
+import io.lightraft.jdbc.text.Declaration;
 import io.lightraft.jdbc.text.DialectRules;
 import io.lightraft.jdbc.text.IndexedExpressions;
 import io.lightraft.jdbc.text.ParameterKind;
@@ -392,7 +393,7 @@ final class DataStatement implements DialectRules, Expressions.Context {
         return DataType.ofElementsIn(binding.bases()
                 .table(array.table())
                 .flatMap(table -> table.findColumn(array.name()))
-                .map(BaseColumns::limitOf)
+                .map(Declaration::limitOf)
                 .orElse(""));
     }
 

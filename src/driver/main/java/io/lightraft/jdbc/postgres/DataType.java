@@ -3,6 +3,7 @@ package io.lightraft.jdbc.postgres;
 import static io.lightraft.jdbc.text.SqlNames.quote;
 
 import io.lightraft.jdbc.keys.RebuildScript;
+import io.lightraft.jdbc.text.Declaration;
 import io.lightraft.jdbc.value.DateTimes;
 import io.lightraft.jdbc.value.Decimals;
 import io.lightraft.jdbc.value.DeclaredType;
@@ -12,6 +13,7 @@ import java.time.LocalTime;
 import java.time.OffsetTime;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
@@ -57,6 +59,10 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
     static final DataType INTERVAL = plain(Kind.INTERVAL, "INTERVAL");
     static final DataType INTEGER = integer("INTEGER", Integer.SIZE);
     static final DataType BIGINT = integer("BIGINT", Long.SIZE);
+
+    /** An INTEGER whose range is unknown: a generated key, or what SQLite's SQL has declared or cast. */
+    static final DataType WIDE_INTEGER = integer("INTEGER", Long.SIZE);
+
     /** A sum of {@code bigint}. PostgreSQL makes it a decimal, so a division keeps its fraction. */
     static final DataType LONG_SUM = plain(Kind.INTEGER, "BIGINT");
 
@@ -80,6 +86,7 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
     static final DataType ARRAY = plain(Kind.ARRAY, "JSON ARRAY TEXT")
             .limited("JSON ARRAY", value -> "json_valid(" + value + ") AND " + value + " GLOB '[[]*'");
 
+    private static final String BITS = " BITS";
     private static final String ARRAY_OF = "JSON ARRAY OF ";
     private static final Pattern ARRAY_SUFFIX = Pattern.compile("(?is).+(]|\\sARRAY)");
 
@@ -167,7 +174,17 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
 
     /** A column of JSON is declared as text, and only the CHECK in its table's definition tells them apart. */
     static DataType ofColumn(String name, DataType declared, String table) {
-        return declared.is(Kind.TEXT) && table.contains("json_valid(" + quote(name) + ")") ? of("JSON") : declared;
+        return declared.is(Kind.TEXT) && table.contains("json_valid(" + quote(name) + ")") ? JSON : declared;
+    }
+
+    /** Adds what a column's constraints tell about its type. */
+    DataType with(Declaration declaration) {
+        if (is(Kind.TEXT)) {
+            return collated(declaration.collation());
+        } else if (declared.equals(INTEGER.declared)) {
+            return declaration.limit().matches("32 BITS|SERIAL") ? INTEGER : WIDE_INTEGER;
+        }
+        return this;
     }
 
     /** Returns a computed decimal that has exactly so many places. */
@@ -185,10 +202,10 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
         return new DataType(kind, declared, "", Optional.empty());
     }
 
-    private static DataType integer(String declared, int bits) {
+    static DataType integer(String declared, int bits) {
         long largest = Long.MAX_VALUE >> (Long.SIZE - bits);
         return plain(Kind.INTEGER, declared)
-                .limited(bits + " BITS", value -> value + " BETWEEN " + (-largest - 1) + " AND " + largest);
+                .limited(bits + BITS, value -> value + " BETWEEN " + (-largest - 1) + " AND " + largest);
     }
 
     private static DataType decimal(int precision, int scale) {
@@ -226,6 +243,27 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
 
     boolean hasZone() {
         return limit.filter(own -> own.name.equals(WITH_ZONE)).isPresent();
+    }
+
+    /** Returns the size of an integer. */
+    int bits() {
+        return limit.filter(own -> own.name.endsWith(BITS))
+                .map(own -> Integer.parseInt(own.name.replace(BITS, "")))
+                .orElse(Long.SIZE);
+    }
+
+    /** Returns PostgreSQL's name for it, without a length or scale. */
+    String name() {
+        return switch (kind) {
+            case INTEGER ->
+                bits() > Integer.SIZE && !declared.equals(INTEGER.declared)
+                        ? "bigint"
+                        : bits() < Integer.SIZE ? "smallint" : "integer";
+            case DECIMAL -> "numeric";
+            case FLOAT -> "double precision";
+            case BYTES -> "bytea";
+            default -> kind.name().toLowerCase(Locale.ROOT);
+        };
     }
 
     boolean isNumber() {

@@ -13,6 +13,7 @@ import io.lightraft.jdbc.syntax.Rewriter;
 import io.lightraft.jdbc.syntax.Syntax;
 import io.lightraft.jdbc.syntax.SyntaxTree;
 import io.lightraft.jdbc.text.CreateTable;
+import io.lightraft.jdbc.text.Declaration;
 import io.lightraft.jdbc.text.SqlNames;
 import java.sql.SQLException;
 import java.util.List;
@@ -33,7 +34,7 @@ final class EnumOrder {
     /** Returns the SQL of the labels of a column's enum, or none for another type. */
     static List<String> labelsOf(Optional<CreateTable.Column> column) throws SQLException {
         for (CreateTable.Constraint limit : column.filter(
-                        base -> BaseColumns.limitOf(base).startsWith("ENUM"))
+                        base -> Declaration.limitOf(base).startsWith("ENUM"))
                 .map(CreateTable.Column::constraints)
                 .orElse(List.of())) {
             if (limit.isTypeLimit()) {

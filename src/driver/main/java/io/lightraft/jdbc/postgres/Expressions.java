@@ -34,6 +34,7 @@ import io.lightraft.jdbc.syntax.Syntax.Table;
 import io.lightraft.jdbc.syntax.SyntaxTree;
 import io.lightraft.jdbc.text.Comparison;
 import io.lightraft.jdbc.text.CreateTable;
+import io.lightraft.jdbc.text.Declaration;
 import io.lightraft.jdbc.text.Sent;
 import io.lightraft.jdbc.value.Decimals;
 import java.sql.SQLException;
@@ -284,7 +285,7 @@ final class Expressions {
 
     /** Returns empty unless the column has a time zone, and the URL's zone always has one offset. */
     Optional<ZoneOffset> offsetOf(Optional<CreateTable.Column> column) {
-        return column.filter(base -> BaseColumns.limitOf(base).equals(DataType.WITH_ZONE))
+        return column.filter(base -> Declaration.limitOf(base).equals(DataType.WITH_ZONE))
                 .flatMap(base -> casts.fixedOffset());
     }
 

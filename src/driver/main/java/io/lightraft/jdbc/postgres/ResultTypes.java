@@ -1,5 +1,6 @@
 package io.lightraft.jdbc.postgres;
 
+import io.lightraft.jdbc.text.Declaration;
 import io.lightraft.jdbc.keys.TableKeys;
 import io.lightraft.jdbc.postgres.Types.Typed;
 import io.lightraft.jdbc.syntax.Expression;
@@ -81,7 +82,7 @@ record ResultTypes(String sql, ParameterTypes parameters) implements TableKeys.D
     }
 
     private static boolean hasZone(Binding binding, Names.Column column) throws SQLException {
-        return binding.bases().of(column).map(BaseColumns::limitOf).equals(Optional.of(DataType.WITH_ZONE));
+        return binding.bases().of(column).map(Declaration::limitOf).equals(Optional.of(DataType.WITH_ZONE));
     }
 
     /** Whether an integer is such a key, or is computed from one by arithmetic. */
@@ -104,7 +105,7 @@ record ResultTypes(String sql, ParameterTypes parameters) implements TableKeys.D
     /** A generated key counts as one unless it is known to be a {@code serial}. */
     private static boolean isBigserial(Optional<CreateTable.Column> column) {
         return column.filter(key -> key.constraints().stream().anyMatch(CreateTable.Constraint::isAutoincrement)
-                        && BaseColumns.limitOf(key).isEmpty())
+                        && Declaration.limitOf(key).isEmpty())
                 .isPresent();
     }
 
@@ -117,7 +118,7 @@ record ResultTypes(String sql, ParameterTypes parameters) implements TableKeys.D
                     .inArray();
         }
         DataType element = DataType.ofElementsIn(
-                binding.bases().of(column).map(BaseColumns::limitOf).orElse(""));
+                binding.bases().of(column).map(Declaration::limitOf).orElse(""));
         return element.size().inArray();
     }
 

@@ -15,6 +15,7 @@ import io.lightraft.jdbc.syntax.SyntaxTree;
 import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.text.CreateTable.Column;
 import io.lightraft.jdbc.text.CreateTable.Constraint;
+import io.lightraft.jdbc.text.Declaration;
 import io.lightraft.jdbc.text.SqlNames;
 import java.sql.SQLException;
 import java.time.ZoneId;
@@ -315,7 +316,8 @@ final class Tables {
                 tree, name -> columns.stream().map(CreateTable.Column::name).toList(), Optional.of(owner));
         Types.Columns declared = stored -> {
             CreateTable.Column column = columns.get(stored.index());
-            return Types.Typed.of(DataType.ofColumn(column.name(), DataType.of(column.type()), column.sql()));
+            return Types.Typed.of(DataType.ofColumn(column.name(), DataType.of(column.type()), column.sql())
+                    .with(Declaration.of(table.orElseThrow(), column, /* isKey= */ false)));
         };
         Types types = new Types(names, declared, Dialect.POSTGRESQL, ParameterTypes.NONE);
         return new Expressions(tree, names, types, new Definition(sql, table.isEmpty(), isIndexed), casts)

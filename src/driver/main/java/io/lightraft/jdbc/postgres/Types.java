@@ -18,6 +18,7 @@ import io.lightraft.jdbc.syntax.Expression.Subquery;
 import io.lightraft.jdbc.syntax.Expression.Unary;
 import io.lightraft.jdbc.syntax.Names;
 import io.lightraft.jdbc.syntax.Nesting;
+import io.lightraft.jdbc.syntax.Syntax;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -46,8 +47,24 @@ final class Types {
     /**
      * @param places the most that the exact value has behind its point, if that is known
      * @param isComputed whether floating point may have left an error behind those places
+     * @param isGuessed whether it comes from SQLite's SQL, in which a text may stand for a date, and an integer for a
+     *     boolean. No statement is refused for such a type
      */
-    record Typed(DataType type, OptionalInt places, boolean isComputed) {
+    record Typed(DataType type, OptionalInt places, boolean isComputed, boolean isGuessed) {
+
+        Typed(DataType type, OptionalInt places, boolean isComputed) {
+            this(type, places, isComputed, /* isGuessed= */ false);
+        }
+
+        Typed guessedIf(boolean isOnlyGuessed) {
+            return isOnlyGuessed ? new Typed(type, places, isComputed, /* isGuessed= */ true) : this;
+        }
+
+        /** Whether PostgreSQL would have this type too. */
+        boolean isCertain() {
+            return !isGuessed && !type.is(Kind.UNKNOWN);
+        }
+
         static Typed of(DataType type) {
             boolean isExact = type.is(Kind.INTEGER)
                     || (type.is(Kind.DECIMAL) && type.size().hasScale());
@@ -59,6 +76,7 @@ final class Types {
     private static final Typed UNKNOWN = Typed.of(DataType.UNKNOWN);
     private static final Pattern PLAIN_DECIMAL = Pattern.compile("[+-]?\\d*\\.(\\d{0,30})");
     private static final int DIGITS_OF_INT = 9;
+    private static final Set<String> EDITS_TEXT = Set.of("SUBSTR", "REPLACE", "RTRIM");
 
     private final Names names;
     private final Columns columns;
@@ -89,11 +107,31 @@ final class Types {
         if (typed == null) {
             known.put(value, UNKNOWN); // for a recursive query
             nesting.descend(1);
-            typed = infer(value.bare());
+            typed = infer(value.bare()).guessedIf(isInSqlitesSql(value.bare()));
             nesting.descend(-1);
             known.put(value, typed);
         }
         return typed;
+    }
+
+    /** Whether a value is a part of a stored view, or of what Hibernate's dialect and jOOQ write for SQLite. */
+    private boolean isInSqlitesSql(Expression value) throws SQLException {
+        if (dialect == Dialect.SQLITE) {
+            return !(value instanceof Reference);
+        } else if (value instanceof Cast cast) {
+            return isSqlites(cast);
+        }
+        boolean editsText = value instanceof Binary joined
+                ? joined.operator().equals("||")
+                : value instanceof Call call && EDITS_TEXT.contains(call.function());
+        for (Syntax part : editsText ? value.children() : List.<Syntax>of()) { // a time is stored as a text
+            Typed typed = typed((Expression) part);
+            boolean isConstant = part instanceof Literal || part instanceof Parameter;
+            if (typed.type.isTemporal() || (!typed.isCertain() && !isConstant)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     Typed typed(Names.Column column) throws SQLException {
@@ -145,7 +183,8 @@ final class Types {
                                 .mapToInt(typed -> typed.places.getAsInt())
                                 .max()
                         : OptionalInt.empty(),
-                all.stream().anyMatch(Typed::isComputed));
+                all.stream().anyMatch(Typed::isComputed),
+                all.stream().anyMatch(Typed::isGuessed));
     }
 
     /** Returns the type of a number that is computed from two others. */

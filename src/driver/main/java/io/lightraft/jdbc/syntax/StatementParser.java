@@ -214,21 +214,17 @@ final class StatementParser {
         List<Item> items = in.sees("FROM") ? List.of() : in.list(this::item);
         Optional<From> from = in.after("FROM", this::from);
         Optional<Expression> where = where();
-        List<Expression> grouping = new ArrayList<>();
-        Select.Groups groups = in.sees("HAVING") ? Select.Groups.ONE : Select.Groups.NONE;
-        if (in.accept("GROUP", "BY")) {
-            groups = Select.Groups.BY_TERMS;
-            grouping.addAll(in.list(expressions::expression));
-        }
-        in.after("HAVING", expressions::expression).ifPresent(grouping::add);
+        List<Expression> groupBy = in.accept("GROUP", "BY") ? in.list(expressions::expression) : List.of();
+        Optional<Expression> having = in.after("HAVING", expressions::expression);
+        List<Expression> windows = new ArrayList<>();
         if (in.accept("WINDOW")) {
             do {
                 in.name();
                 in.expect("AS");
-                grouping.addAll(expressions.window());
+                windows.addAll(expressions.window());
             } while (in.accept(","));
         }
-        return new Select(in.since(start), isDistinct, distinctOn, items, from, where, grouping, groups);
+        return new Select(in.since(start), isDistinct, distinctOn, items, from, where, groupBy, having, windows);
     }
 
     private Optional<DistinctOn> distinctOn() throws SQLException {

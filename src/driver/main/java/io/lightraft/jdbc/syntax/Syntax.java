@@ -10,6 +10,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** A part of a statement. */
 public sealed interface Syntax
@@ -105,7 +106,7 @@ public sealed interface Syntax
     /**
      * One SELECT.
      *
-     * @param grouping the expressions in GROUP BY, HAVING and WINDOW
+     * @param windows the expressions in WINDOW
      */
     record Select(
             Span span,
@@ -114,8 +115,9 @@ public sealed interface Syntax
             List<Item> items,
             Optional<From> from,
             Optional<Expression> where,
-            List<Expression> grouping,
-            Groups groups)
+            List<Expression> groupBy,
+            Optional<Expression> having,
+            List<Expression> windows)
             implements Syntax {
         public enum Groups {
             NONE,
@@ -126,7 +128,21 @@ public sealed interface Syntax
 
         @Override
         public List<Syntax> children() {
-            return Children.of(distinctKeys(), items, from, where, grouping);
+            return Children.of(distinctKeys(), items, from, where, groupBy, having, windows);
+        }
+
+        /** Returns the expressions in GROUP BY, HAVING and WINDOW. */
+        public List<Expression> grouping() {
+            return Stream.of(groupBy.stream(), having.stream(), windows.stream())
+                    .flatMap(part -> part)
+                    .toList();
+        }
+
+        public Groups groups() {
+            if (!groupBy.isEmpty()) {
+                return Groups.BY_TERMS;
+            }
+            return having.isPresent() ? Groups.ONE : Groups.NONE;
         }
 
         public List<Expression> distinctKeys() {

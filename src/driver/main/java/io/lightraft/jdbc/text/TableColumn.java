@@ -14,7 +14,17 @@ import java.util.Optional;
  *
  * @param hasDefault whether SQLite may fill it by itself, with a value that the driver has not converted
  */
-public record TableColumn(String table, String name, DeclaredType type, boolean isGenerated, boolean hasDefault) {
+public record TableColumn(
+        String table,
+        String name,
+        DeclaredType type,
+        boolean isGenerated,
+        boolean hasDefault,
+        Declaration declaration) {
+
+    public TableColumn(String table, String name, DeclaredType type, boolean isGenerated, boolean hasDefault) {
+        this(table, name, type, isGenerated, hasDefault, Declaration.NONE);
+    }
 
     /** Looks up tables and views. */
     public interface Catalog {
@@ -66,7 +76,7 @@ public record TableColumn(String table, String name, DeclaredType type, boolean 
 
     /** Returns this column as if it were declared with another type. */
     TableColumn as(DeclaredType other) {
-        return new TableColumn(table, name, other, isGenerated, hasDefault);
+        return new TableColumn(table, name, other, isGenerated, hasDefault, declaration);
     }
 
     @Override
