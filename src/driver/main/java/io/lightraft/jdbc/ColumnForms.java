@@ -17,6 +17,7 @@ import io.lightraft.jdbc.value.Decimals;
 import io.lightraft.jdbc.value.TypeMode;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
+import java.sql.SQLSyntaxErrorException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -92,7 +93,7 @@ final class ColumnForms {
         BoundStatement converted;
         try {
             converted = convert(sql, dialect, given, query);
-        } catch (SQLDataException | Refusal e) {
+        } catch (SQLDataException | SQLSyntaxErrorException | Refusal e) {
             // No node sees this statement, so none can say that the column has had another type for a while.
             sql.tables().forEach(tables::forget);
             converted = convert(sql, dialect, given, query);

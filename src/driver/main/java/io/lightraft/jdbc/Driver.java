@@ -45,6 +45,7 @@ import org.jspecify.annotations.Nullable;
  *     resent after a lost answer and still runs only once</td></tr>
  * <tr><td>protocol</td><td>auto</td><td>{@code http} never to switch to the binary protocol</td></tr>
  * <tr><td>foreign_keys</td><td>on</td><td>whether foreign keys are enforced</td></tr>
+ * <tr><td>currentSchema</td><td></td><td>another name of the default schema</td></tr>
  * <tr><td>case_sensitive_like, recursive_triggers</td><td>off</td><td>SQLite's settings of these names</td></tr>
  * </table>
  */

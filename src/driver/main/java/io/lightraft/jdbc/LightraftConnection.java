@@ -82,6 +82,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
                         url.isOn(Property.CASE_SENSITIVE_LIKE),
                         new SessionVariables(url.zone(), url.isOn(Property.FOREIGN_KEYS), session.transaction::number)))
                 : Optional.empty();
+        compatibility.ifPresent(option -> option.variables.nameDefaultSchema(url.get(Property.CURRENT_SCHEMA)));
         this.forms = new ColumnForms(types, compatibility, session.tableKeys, dateTimes);
     }
 

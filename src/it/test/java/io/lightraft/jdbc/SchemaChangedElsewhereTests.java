@@ -1,6 +1,7 @@
 package io.lightraft.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lightraft.embedded.EmbeddedNode;
 import io.lightraft.embedded.LightraftProperties;
@@ -161,6 +162,17 @@ class SchemaChangedElsewhereTests extends StatementFixture {
         commit();
         assertThat(query("SELECT v FROM t WHERE v")).isEqualTo(values);
         assertThat(query("SELECT count(*) FROM log")).isEqualTo(String.valueOf(logged));
+    }
+
+    @Test
+    void aQuotedColumnThatWasDroppedIsNoText() throws Exception {
+        connect("&compatibility=postgresql-15", /* autoCommit= */ true);
+        changeType("INTEGER", "INTEGER");
+        String delete = "DELETE FROM t WHERE \"v\" IS NOT NULL AND id = ?";
+        run(delete, 2);
+        elsewhere("ALTER TABLE t DROP COLUMN v");
+
+        assertThatThrownBy(() -> run(delete, 1)).hasMessageContaining("no such column: v");
     }
 
     @Test

@@ -1,11 +1,14 @@
 package io.lightraft.jdbc.postgres;
 
 import io.lightraft.jdbc.syntax.Dialect;
+import io.lightraft.jdbc.syntax.Name;
 import io.lightraft.jdbc.syntax.Names;
+import io.lightraft.jdbc.syntax.Syntax.Table;
 import io.lightraft.jdbc.syntax.SyntaxTree;
 import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.text.TableColumn;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Optional;
 
 /** A program's statement with the meanings of its names, and the types of its expressions and parameters. */
@@ -15,7 +18,9 @@ record Binding(
         CatalogTypes columns,
         Types types,
         BaseColumns bases,
-        TableColumn.Catalog catalog) {
+        TableColumn.Catalog catalog,
+        List<Name> writtenTables) {
+
     /** Returns empty for a text that the grammar doesn't have. */
     static Optional<Binding> of(ParsedSql sql, TableColumn.Catalog catalog, ParameterTypes parameters)
             throws SQLException {
@@ -24,9 +29,16 @@ record Binding(
             return Optional.empty();
         }
         Names names = catalog.names(tree);
+        List<Name> tables = names.tables().stream().map(Table::name).toList();
         Optional<SyntaxTree> qualified = Scopes.spellOut(tree, names, catalog);
         if (qualified.isPresent()) {
             tree = qualified.get();
+            names = catalog.names(tree);
+        }
+        for (Optional<String> listed = Stars.spellOut(tree, names);
+                listed.isPresent();
+                listed = Stars.spellOut(tree, names)) {
+            tree = SyntaxTree.parse(listed.get(), Dialect.POSTGRESQL).orElseThrow();
             names = catalog.names(tree);
         }
         CatalogTypes columns = new CatalogTypes(catalog);
@@ -36,6 +48,7 @@ record Binding(
                 columns,
                 new Types(names, columns, Dialect.POSTGRESQL, parameters),
                 new BaseColumns(names, catalog),
-                catalog));
+                catalog,
+                tables));
     }
 }

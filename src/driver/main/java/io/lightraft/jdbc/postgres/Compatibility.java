@@ -113,7 +113,9 @@ public final class Compatibility {
                 AssumedSchema forForms = new AssumedSchema(catalog);
                 TypedSql typed = pass.withForms(settings.parameterKinds(), forForms, settings.dateTimes());
                 // A lookup by a number is the same in any schema, and should cost a node nothing.
-                boolean assumes = !forForms.isEmpty() || !typed.sql().text().equals(sql);
+                boolean assumes = !forForms.isEmpty()
+                        || !typed.sql().text().equals(sql)
+                        || NameChecks.hasQuotedColumn(binding.get().tree());
                 String assumed = assumes ? catalog.comment() : "";
                 return new Rewritten(
                         typed,
@@ -145,7 +147,8 @@ public final class Compatibility {
 
     private DataStatement.Settings settings(ParameterTypes parameterTypes, List<ParameterKind> kinds) {
         ZoneOffset offset = dateTimes.zone().getRules().getOffset(Instant.now());
-        return new DataStatement.Settings(dateTimes, offset, likeRespectsCase, parameterTypes, kinds);
+        return new DataStatement.Settings(
+                dateTimes, offset, likeRespectsCase, variables.searchPath(), parameterTypes, kinds);
     }
 
     private Rewriting rewriting(String sql, ParameterTypes parameterTypes, List<ParameterKind> kinds) {

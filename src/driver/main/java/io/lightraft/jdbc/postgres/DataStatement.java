@@ -61,6 +61,7 @@ final class DataStatement implements DialectRules, Expressions.Context {
             DateTimes dateTimes,
             ZoneOffset offset,
             boolean likeRespectsCase,
+            SearchPath path,
             ParameterTypes parameterTypes,
             List<ParameterKind> parameterKinds) {}
 
@@ -131,12 +132,12 @@ final class DataStatement implements DialectRules, Expressions.Context {
 
     /** Binds the statement, and returns the pass that prints it. */
     Pass bind() throws SQLException {
-        requireSchemas();
+        new NameChecks(binding).require(settings.path);
         IdentityHashMap<Syntax, TableColumn> storedValues = new IdentityHashMap<>();
         IdentityHashMap<Syntax, List<TableColumn>> storedQueries = new IdentityHashMap<>();
         writes.values.forEach(stored -> storedValues.put(stored.value(), stored.column()));
         for (Writes.StoredQuery stored : writes.queries) {
-            requireOrderOfStars(stored.query());
+
             List<Names.Column> row = names.columns(stored.query());
             if (row.size() == stored.columns().size()) { // otherwise a star has hidden the positions
                 storedQueries.put(stored.query(), stored.columns());
@@ -262,18 +263,6 @@ final class DataStatement implements DialectRules, Expressions.Context {
         }
     }
 
-    /** The values would go into other columns than in PostgreSQL. */
-    private void requireOrderOfStars(Query stored) throws SQLException {
-        for (Syntax arm : stored.arms()) {
-            for (Item item : arm instanceof Select select ? select.items() : List.<Item>of()) {
-                if (item.value() instanceof Star star && !names.hasPostgresOrder(star)) {
-                    throw new Refusal(
-                            tree.source(arm), "List the columns in place of *, as USING changes their order.");
-                }
-            }
-        }
-    }
-
     /** Returns the dates that an arm of a UNION selects where another has a timestamp. */
     private Set<Span> datesAmongTimestamps() throws SQLException {
         Set<Span> dates = new HashSet<>();
@@ -290,20 +279,6 @@ final class DataStatement implements DialectRules, Expressions.Context {
             }
         }
         return dates;
-    }
-
-    /** Refuses {@code audit.t} if the one table with that name was created in another schema. */
-    private void requireSchemas() throws SQLException {
-        for (Table table : names.tables()) {
-            if (!table.name().qualifier().isEmpty()) {
-                Cursor.Name name = new Cursor(tree.source(table.name().whole())).qualifiedName();
-                for (String definition : catalog.definitions(name.name())) {
-                    if (definition.startsWith("CREATE TABLE") || definition.startsWith("CREATE VIEW")) {
-                        new SearchPath(List.of(), "").check(name, definition, /* isConditional= */ false);
-                    }
-                }
-            }
-        }
     }
 
     /** Returns what the arms of a query themselves select for one of its columns. */

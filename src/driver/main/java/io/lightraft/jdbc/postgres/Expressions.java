@@ -225,6 +225,9 @@ final class Expressions {
                     reference,
                     reference.name().qualifier(),
                     out.sql(reference.name().span()));
+        } else if (node instanceof Reference name && NameChecks.mayBecomeText(name, tree) && isUnknown(name)) {
+            // In these quotes it can only be a name. SQLite may know it, as it does a rowid, and otherwise refuses it.
+            out.replace(name, "`" + name.name().text().replace("`", "``") + "`");
         } else if (node instanceof Star star && !star.table().isEmpty()) {
             dropSchema(star, star.table(), "*");
         } else if (node instanceof Table table
@@ -260,6 +263,10 @@ final class Expressions {
                     collate.value().isPresent() ? out.sql(collate.value().get()) : "");
         }
         intervals.requireTaken(node);
+    }
+
+    private boolean isUnknown(Reference name) throws SQLException {
+        return names.resolve(name).isEmpty() && names.row(name).isEmpty();
     }
 
     Refusal refusal(Syntax node, String advice) {

@@ -152,11 +152,25 @@ final class Ordering {
         String direction = direction(
                 term,
                 column.isPresent() ? notNull.holdsFor(column.get()) : only.isPresent() && notNull.holdsFor(value));
-        out.replace(term, computed.orElse(out.sql(value)) + direction);
+        // SQLite looks for a name in the tables, unless it is an alias. PostgreSQL looks among the results first.
+        boolean needsPosition = column.isPresent()
+                && value instanceof Reference name
+                && names.isAmbiguous(name)
+                && namesOneValue(name, query);
+        out.replace(
+                term,
+                computed.orElse(needsPosition ? String.valueOf(position.getAsInt() + 1) : out.sql(value)) + direction);
         if (computed.isPresent() && only.isEmpty()) {
             sortedOutside.add(query.span());
         }
         return new Key(term, computed.orElse(sql), direction);
+    }
+
+    private boolean namesOneValue(Reference name, Query query) throws SQLException {
+        return names.columns(query).stream()
+                        .filter(column -> name.name().is(column.name()))
+                        .count()
+                == 1;
     }
 
     /** To PostgreSQL, NULL is above all values. */

@@ -12,9 +12,10 @@ import java.util.regex.Pattern;
  * Decides whether a name may mean the one object that has it. All schemas share one set of names, so a comment in each
  * definition records the schema in which it was created.
  *
- * <p>The default schema's real name is unknown: Hibernate and Liquibase drop it, and the old URL may have had it. A
- * statement that needs its object to exist is therefore believed, unless the recorded schema contradicts it. One with IF
- * EXISTS or OR REPLACE is right also if it means another object, so it is believed only if the schemas are the same.
+ * <p>The default schema is {@code public}, and may have a second name. A table that was imported, or created without the
+ * option, is in it too. Hibernate and Liquibase drop the schema from a name, so a name without a schema or a path finds
+ * any object that must exist. With IF EXISTS or OR REPLACE a statement is right also if it means another object, so it
+ * is believed only if the schemas are the same.
  *
  * @param schemas in lower case; empty unless the connection has set a path
  * @param alias another name of the default schema, or ""
@@ -103,7 +104,8 @@ record SearchPath(List<String> schemas, String alias) {
                             + " in another schema",
                     "Lightraft has no schemas, and " + name.name() + " was created in the schema "
                             + schemaOf(definition).orElse(DEFAULT).replace(DEFAULT, PUBLIC)
-                            + ". Name that schema, or choose another name.");
+                            + ". Name that schema, or choose another name. If you mean the default schema, give its name as"
+                            + " the URL's currentSchema.");
         }
     }
 
@@ -113,9 +115,9 @@ record SearchPath(List<String> schemas, String alias) {
         boolean searchesDefault = usesDefault || searched.contains(PUBLIC) || searched.contains(alias);
         String actual = schemaOf(definition).orElse("");
         if (actual.isEmpty()) { // earlier releases recorded only a table's schema, and only one that was written
-            return searchesDefault || !isConditional || written.isEmpty() || !isPlainTable(definition);
+            return searchesDefault || written.isEmpty() || !isPlainTable(definition);
         } else if (actual.equals(DEFAULT)) {
-            return searchesDefault || !isConditional;
+            return searchesDefault;
         }
         List<String> possible = isConditional
                 ? List.of(actual)

@@ -273,6 +273,47 @@ public final class Names {
         return Optional.ofNullable(alias).map(item -> new Column(key, List.of(new Selected(item.value()))));
     }
 
+    /** Returns the {@link Table} or {@link Derived} whose column a name means. Empty also for an alias. */
+    public Optional<Syntax> sourceOf(Reference reference) throws SQLException {
+        return orderedBy.containsKey(reference)
+                ? Optional.empty()
+                : sourcesOf(reference).stream().findFirst();
+    }
+
+    /** Whether several tables of one query have a column of this name. */
+    public boolean isAmbiguous(Reference reference) throws SQLException {
+        return !orderedBy.containsKey(reference) && sourcesOf(reference).size() > 1;
+    }
+
+    private List<Syntax> sourcesOf(Reference reference) throws SQLException {
+        String key = reference.name().key();
+        String table = Name.key(reference.name().qualifier());
+        List<Syntax> sources = new ArrayList<>();
+        for (Scope scope = scopes.get(reference); scope != null; scope = scope.outer) {
+            for (Relation relation : scope.relations) {
+                if ((table.isEmpty() || table.equals(relation.alias)) && find(relation.source, key) != null) {
+                    sources.add(relation.source);
+                }
+            }
+            if (!sources.isEmpty() || (table.isEmpty() && scope.aliases.containsKey(key))) {
+                break;
+            }
+        }
+        return sources;
+    }
+
+    /** Whether the columns of all tables that a name can see are known. Those of most functions in FROM are not. */
+    public boolean knowsColumnsAt(Reference reference) throws SQLException {
+        for (Scope scope = scopes.get(reference); scope != null; scope = scope.outer) {
+            for (Relation relation : scope.relations) {
+                if (columns(relation.source).isEmpty()) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
     /** Returns the columns of the table that a name means, as in {@code json_agg(t)}; none if it means a column. */
     public List<Column> row(Reference reference) throws SQLException {
         boolean mayBeTable =
@@ -354,28 +395,6 @@ public final class Names {
             }
         }
         return all;
-    }
-
-    /** Whether PostgreSQL gives a star the same columns. It puts those of each USING or NATURAL first. */
-    public boolean hasPostgresOrder(Star star) throws SQLException {
-        Scope scope = scopes.get(star);
-        List<Column> all = new ArrayList<>();
-        int first = 0;
-        for (Relation relation : scope == null || !star.table().isEmpty() ? List.<Relation>of() : scope.relations) {
-            if (relation.join != null && relation.join.words().contains(",")) {
-                first = all.size();
-            }
-            List<Column> left = List.copyOf(all.subList(first, all.size()));
-            List<String> shared = new ArrayList<>(joinedBy(relation, left));
-            shared.retainAll(keys(columns(relation.source)));
-            if (!keys(left).stream().limit(shared.size()).toList().equals(shared)) {
-                return false;
-            }
-            columns(relation.source).stream()
-                    .filter(column -> !shared.contains(Name.key(column.name)))
-                    .forEach(all::add);
-        }
-        return true;
     }
 
     private static List<String> keys(List<Column> columns) {

@@ -46,6 +46,7 @@ public enum Property {
             "Whether auto-commit writes get an idempotency key and are retried if the response is lost"),
     FOREIGN_KEYS("on", "on|off|true|false", "Whether foreign keys are enforced"),
     CASE_SENSITIVE_LIKE("off", "on|off|true|false", "Whether LIKE distinguishes upper and lower case"),
+    CURRENT_SCHEMA("", "", "Another name of the default schema, with compatibility=postgresql-15"),
     RECURSIVE_TRIGGERS("off", "on|off|true|false", "Whether a trigger may fire itself"),
     APPLICATION_NAME("", "", "Name that operators see beside the transactions and slow statements of this connection"),
     PROTOCOL("auto", "auto|http", "auto switches from HTTP to a faster binary protocol where it can. http never does");

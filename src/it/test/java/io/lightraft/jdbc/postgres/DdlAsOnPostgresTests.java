@@ -61,7 +61,7 @@ class DdlAsOnPostgresTests {
     }
 
     static Stream<Arguments> constructs() throws IOException {
-        return Stream.of(paragraphs("constructs.txt"), paragraphs("constructs-15.txt"))
+        return Stream.of(paragraphs("constructs.txt"), paragraphs("constructs-15.txt"), paragraphs("checks.txt"))
                 .flatMap(List::stream);
     }
 

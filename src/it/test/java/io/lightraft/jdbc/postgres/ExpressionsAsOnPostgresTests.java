@@ -50,7 +50,7 @@ class ExpressionsAsOnPostgresTests {
 
     private sealed interface Answer {}
 
-    private record Failure(String message) implements Answer {}
+    private record Failure(String state, String message) implements Answer {}
 
     /** A query's rows, or those of the table after a write. */
     private record Rows(List<String> rows) implements Answer {}
@@ -367,9 +367,15 @@ class ExpressionsAsOnPostgresTests {
                 Generated statement = new Generated(sql, sql.contains("?") ? List.of("2026-3-2") : List.of());
                 if (answer(before, statement, withoutScale) instanceof Rows expected) {
                     accepted++;
-                    softly.assertThat(answer(now, statement, withoutScale))
-                            .as(sql)
-                            .isEqualTo(expected);
+                    Answer actual = answer(now, statement, withoutScale);
+                    boolean failsAsOnPostgres = properties.equals(OPTION)
+                            && actual instanceof Failure failure
+                            && failure.state().matches("42703|42803|42804|42883");
+                    if (failsAsOnPostgres) {
+                        accepted--;
+                    } else {
+                        softly.assertThat(actual).as(sql).isEqualTo(expected);
+                    }
                 }
             }
             assertThat(accepted).isGreaterThan(lines.size() / 2);
@@ -409,7 +415,7 @@ class ExpressionsAsOnPostgresTests {
             }
             return new Rows(rows.stream().sorted().toList());
         } catch (SQLException e) {
-            return new Failure(String.valueOf(e.getMessage()));
+            return new Failure(String.valueOf(e.getSQLState()), String.valueOf(e.getMessage()));
         } finally {
             connection.rollback();
         }

@@ -240,20 +240,27 @@ class MigrationsTests {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"JOIN", "LEFT JOIN"})
-    void aStarIsStoredOnlyIfItsJoinKeepsTheOrderOfTheColumns(String join) {
-        db.execute("""
-                CREATE TABLE a(id int, k int); CREATE TABLE b(k int, v int); CREATE TABLE copied(x int, y int, z int);
-                INSERT INTO a VALUES(1, 7); INSERT INTO b VALUES(7, 9)""");
+    @ValueSource(
+            strings = {
+                "DELETE FROM staging.%s",
+                "UPDATE staging.%s SET n = 0",
+                "TRUNCATE staging.%s",
+                "DROP TABLE staging.%s",
+                "ALTER TABLE staging.%s DROP COLUMN n",
+                "WITH %1$s AS (SELECT 1) DELETE FROM staging.%1$s"
+            })
+    void aStatementOnAnotherSchemaSparesTheDefaultOne(String sql) throws SQLException {
+        db.execute("CREATE TABLE ours(id int, n int); INSERT INTO ours VALUES (1, 7)");
+        try (Connection plain = node.connect("");
+                Connection named = node.connect("?compatibility=postgresql-15&currentSchema=staging")) {
+            plain.createStatement().execute("CREATE TABLE imported(id int, n int); INSERT INTO imported VALUES (1, 7)");
 
-        for (String sources : List.of("a %s b USING (k)", "a NATURAL %s b")) {
-            assertThatThrownBy(() -> db.execute("INSERT INTO copied SELECT * FROM " + sources.formatted(join)))
-                    .hasMessageContaining("List the columns");
+            for (String table : List.of("ours", "imported")) {
+                assertThatThrownBy(() -> db.execute(sql.formatted(table))).hasMessageContaining("currentSchema");
+                assertThat(column("SELECT n FROM " + table)).containsExactly("7");
+                named.createStatement().execute(sql.formatted(table));
+            }
         }
-        db.execute("INSERT INTO copied SELECT * FROM b " + join + " a USING (k)");
-        db.execute("INSERT INTO copied SELECT * FROM b NATURAL " + join + " a");
-
-        assertThat(column("SELECT x || y || z FROM copied")).containsExactly("791", "791");
     }
 
     @Test
