@@ -7,7 +7,6 @@ import java.io.OutputStream;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 
 /**
  * Writes large files no faster than the disk takes them. The system would otherwise collect gigabytes, and each sync of
@@ -48,9 +47,9 @@ public final class LargeFiles {
         }
     }
 
-    /** Opens a file that doesn't exist yet. */
+    /** Opens a private file that doesn't exist yet. */
     public static OutputStream create(Path file) throws IOException {
-        return syncing(Files.newOutputStream(file, StandardOpenOption.CREATE_NEW), file);
+        return syncing(PrivateFiles.create(file), file);
     }
 
     /** Wraps a stream that writes a file from its beginning. */

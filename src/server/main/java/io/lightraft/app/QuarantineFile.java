@@ -1,6 +1,7 @@
 package io.lightraft.app;
 
 import io.lightraft.common.Disks;
+import io.lightraft.common.PrivateFiles;
 import io.lightraft.node.health.Quarantine;
 import io.lightraft.node.health.StateRecord;
 import java.io.IOException;
@@ -33,7 +34,7 @@ final class QuarantineFile {
             if (reason == null) {
                 Files.deleteIfExists(file);
             } else {
-                Disks.publish(Files.writeString(Path.of(file + ".part"), reason + "\n"), file);
+                Disks.publish(Files.writeString(PrivateFiles.ensure(Path.of(file + ".part")), reason + "\n"), file);
             }
         } catch (IOException e) {
             log.error("can't write {}: {}", file, e.toString());

@@ -1,7 +1,10 @@
 package io.lightraft.app;
 
 import io.lightraft.app.config.ClusterConfig;
+import io.lightraft.app.config.DriverConfig;
+import io.lightraft.app.config.FileErrors;
 import io.lightraft.app.config.NodeConfig;
+import io.lightraft.common.PrivateFiles;
 import io.lightraft.node.health.Quarantine;
 import io.lightraft.node.health.StateRecord;
 import io.lightraft.node.snapshot.SnapshotFiles;
@@ -10,7 +13,11 @@ import io.lightraft.node.storage.DurableLogOptions;
 import io.lightraft.node.storage.segment.LogIdentity;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,11 +38,34 @@ class StorageConfiguration {
 
     @Bean
     DurableLog durableLog(ClusterConfig cluster, NodeConfig node, NodeOptions options) {
+        makePrivate(cluster.driver(), node.index());
         LogIdentity identity = new LogIdentity(cluster.name(), node.id().toString());
         // The log's cache only duplicates what is on disk, so it can shrink to fit a small heap.
         long cacheBytes = Math.min(DurableLogOptions.DEFAULTS.cacheBytes(), options.heapBytes() / CACHES_PER_HEAP);
         return DurableLog.open(
                 cluster.driver().log(node.index()), identity, DurableLogOptions.DEFAULTS.withCacheBytes(cacheBytes));
+    }
+
+    /** Earlier releases, and tools that copy files, leave them open to all users. Their directory may be shared, and stays. */
+    private static void makePrivate(DriverConfig driver, int node) {
+        List<String> failures = new ArrayList<>();
+        try {
+            for (Path file : Files.isDirectory(driver.directory()) ? driver.owned(node) : List.<Path>of()) {
+                try {
+                    PrivateFiles.tighten(file);
+                } catch (IOException e) {
+                    failures.add(FileErrors.reason(e));
+                }
+            }
+        } catch (IOException e) {
+            failures.add(FileErrors.reason(e));
+        }
+        if (!failures.isEmpty()) {
+            log.warn(
+                    "other users may be able to read this node's files, as their mode can't be changed: {}. Restrict access to {}",
+                    failures.get(0),
+                    driver.directory());
+        }
     }
 
     @Bean

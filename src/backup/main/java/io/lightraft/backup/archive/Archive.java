@@ -215,11 +215,18 @@ public final class Archive {
         return labels.get(folder);
     }
 
+    /** Returns the folders that have a cluster's label. */
+    public List<FolderName> foldersOf(String cluster) {
+        String label = labelOf(cluster);
+        return labels.keySet().stream()
+                .filter(folder -> label.equals(labels.get(folder)))
+                .toList();
+    }
+
     /** Returns the paths of a cluster's labels in folders that have no other files left. */
     public List<String> unusedLabels(String cluster) {
-        return labels.keySet().stream()
-                .filter(folder ->
-                        !folders.containsKey(folder.id()) && labelOf(cluster).equals(labels.get(folder)))
+        return foldersOf(cluster).stream()
+                .filter(folder -> !folders.containsKey(folder.id()))
                 .map(folder -> labelPath(folder, cluster))
                 .toList();
     }

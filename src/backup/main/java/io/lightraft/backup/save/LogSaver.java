@@ -200,6 +200,7 @@ final class LogSaver {
      */
     private @Nullable Progress findBranch(long applied) throws IOException {
         Archive archive = Archive.read(place);
+        makePrivate(archive.foldersOf(origin.get().cluster()));
         List<FolderName> folders = archive.newestFirst();
         String otherFolder = null;
         for (FolderName folder : folders) {
@@ -235,6 +236,17 @@ final class LogSaver {
                 applied,
                 otherFolder == null ? missingFolder(folders) : otherWrites(otherFolder),
                 folders.isEmpty() ? "there is no earlier backup" : "this log does not continue an earlier backup");
+    }
+
+    /** Earlier releases, and tools that copy a backup, leave its folders open to all users. */
+    private void makePrivate(List<FolderName> folders) {
+        for (FolderName folder : folders) {
+            try {
+                place.makePrivate(folder.toString());
+            } catch (IOException e) {
+                logger.debug("can't make the folder {} of {} private: {}", folder, place, e.toString());
+            }
+        }
     }
 
     /**

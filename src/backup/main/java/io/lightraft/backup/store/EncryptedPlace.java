@@ -113,6 +113,11 @@ final class EncryptedPlace implements Place {
     }
 
     @Override
+    public void makePrivate(String folder) throws IOException {
+        place.makePrivate(folder);
+    }
+
+    @Override
     public String toString() {
         return place.toString();
     }

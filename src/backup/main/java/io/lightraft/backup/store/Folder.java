@@ -5,6 +5,7 @@ import io.lightraft.backup.store.api.FileNames;
 import io.lightraft.backup.store.api.Place;
 import io.lightraft.common.Disks;
 import io.lightraft.common.LargeFiles;
+import io.lightraft.common.PrivateFiles;
 import java.io.BufferedOutputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -97,7 +98,8 @@ final class Folder implements Place {
         try {
             Path aside = folder.resolve(UNFINISHED);
             guard.createDirectories(aside);
-            Path unfinished = Files.createFile(aside.resolve(UUID.randomUUID().toString()));
+            Path unfinished =
+                    PrivateFiles.ensure(aside.resolve(UUID.randomUUID().toString()));
             deleteForgotten(aside, Files.getLastModifiedTime(unfinished).toInstant());
             return unfinished;
         } catch (IOException e) {
@@ -189,6 +191,11 @@ final class Folder implements Place {
         } catch (IOException e) {
             throw guard.explain("written", e);
         }
+    }
+
+    @Override
+    public void makePrivate(String name) throws IOException {
+        PrivateFiles.tighten(file(name));
     }
 
     private Path file(String name) {

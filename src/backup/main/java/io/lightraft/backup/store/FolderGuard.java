@@ -2,6 +2,7 @@ package io.lightraft.backup.store;
 
 import io.lightraft.backup.store.api.PlaceException;
 import io.lightraft.common.Disks;
+import io.lightraft.common.PrivateFiles;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.AccessDeniedException;
@@ -101,7 +102,7 @@ final class FolderGuard {
         }
         createDirectories(directory.getParent());
         try {
-            Files.createDirectory(directory);
+            PrivateFiles.createDirectory(directory);
         } catch (FileAlreadyExistsException e) {
             if (!Files.isDirectory(directory)) { // otherwise another thread just created it
                 throw e;

@@ -53,6 +53,11 @@ final class LazyPlace implements Place {
     }
 
     @Override
+    public void makePrivate(String folder) throws IOException {
+        open().makePrivate(folder);
+    }
+
+    @Override
     public String toString() {
         return settings.to().strip();
     }

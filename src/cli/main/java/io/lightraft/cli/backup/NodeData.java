@@ -8,6 +8,7 @@ import io.lightraft.backup.archive.BackupOrigin;
 import io.lightraft.backup.archive.CopyLink;
 import io.lightraft.backup.restore.RestoredState;
 import io.lightraft.common.NodeId;
+import io.lightraft.common.PrivateFiles;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.state.StateMachine.AppliedPosition;
 import io.lightraft.node.snapshot.QuorumRecovery;
@@ -57,7 +58,7 @@ record NodeData(String cluster, DriverConfig driver, Member member, ClusterLimit
 
     /** Creates the node's files. None of them appears before the restore is complete. */
     RestoredState make(Restorer restoring) throws IOException {
-        Files.createDirectories(driver.directory());
+        PrivateFiles.createDirectories(driver.directory());
         Path file = Path.of(driver.pathPrefix() + "-" + index() + ".restoring");
         DatabaseCopies.delete(file);
         try {
@@ -74,7 +75,7 @@ record NodeData(String cluster, DriverConfig driver, Member member, ClusterLimit
                     first.term(),
                     System.currentTimeMillis(),
                     DetachedState.contentHash(file));
-            try (OutputStream out = Files.newOutputStream(driver.restored(index()))) {
+            try (OutputStream out = Files.newOutputStream(PrivateFiles.ensure(driver.restored(index())))) {
                 link.writeTo(out);
             }
             install(file, first);

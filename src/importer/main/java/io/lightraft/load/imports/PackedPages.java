@@ -3,6 +3,7 @@ package io.lightraft.load.imports;
 import static io.lightraft.sql.command.ImportStep.PAGE_BYTES;
 
 import io.lightraft.common.DaemonThreads;
+import io.lightraft.common.PrivateFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -37,7 +38,7 @@ final class PackedPages implements Closeable {
     private int lastPage = 1;
 
     PackedPages(Path path) throws IOException {
-        file = Files.newOutputStream(path);
+        file = Files.newOutputStream(PrivateFiles.ensure(path));
         out = new DeflaterOutputStream(file, deflater, 2 * PAGE_BYTES);
     }
 

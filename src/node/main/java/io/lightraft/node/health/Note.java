@@ -2,6 +2,7 @@ package io.lightraft.node.health;
 
 import io.lightraft.common.DaemonThreads;
 import io.lightraft.common.Disks;
+import io.lightraft.common.PrivateFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -52,7 +53,7 @@ final class Note {
         }
         Optional<String> latest = text;
         if (latest.isPresent()) {
-            Disks.publish(Files.writeString(Path.of(file + ".part"), latest.get() + "\n"), file);
+            Disks.publish(Files.writeString(PrivateFiles.ensure(Path.of(file + ".part")), latest.get() + "\n"), file);
         } else {
             Files.deleteIfExists(file);
         }

@@ -1,5 +1,6 @@
 package io.lightraft.node.poison;
 
+import io.lightraft.common.PrivateFiles;
 import io.lightraft.node.snapshot.SnapshotFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -96,7 +97,7 @@ public final class AttemptFiles implements AttemptStore {
 
     @Override
     public void save(Attempt last) {
-        try (FileChannel channel = FileChannel.open(attempt, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+        try (FileChannel channel = PrivateFiles.open(attempt, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             // The line has a fixed length, so it overwrites the previous one completely.
             String line = String.format(Locale.ROOT, "%s %019d %d%n", FORMAT, last.index(), last.count());
             channel.write(ByteBuffer.wrap(line.getBytes(StandardCharsets.US_ASCII)), 0);

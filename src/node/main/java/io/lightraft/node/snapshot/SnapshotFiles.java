@@ -1,6 +1,7 @@
 package io.lightraft.node.snapshot;
 
 import io.lightraft.common.Disks;
+import io.lightraft.common.PrivateFiles;
 import io.lightraft.raft.api.SnapshotMetadata;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -63,7 +64,7 @@ public final class SnapshotFiles implements SnapshotStore {
 
     /** Creates the directory if needed, and deletes all snapshots but one that is being installed. */
     public static SnapshotFiles open(Path directory) throws IOException {
-        Files.createDirectories(directory);
+        PrivateFiles.createDirectories(directory);
         SnapshotFiles files = new SnapshotFiles(directory);
         Optional<Path> installing = files.marker().map(marker -> files.received(marker.index(), marker.term()));
         try (Stream<Path> all = Files.list(directory)) {
@@ -158,7 +159,7 @@ public final class SnapshotFiles implements SnapshotStore {
      */
     public void write(String name, String text) throws IOException {
         Path unfinished = directory.resolve(name + UNFINISHED);
-        try (FileChannel channel = FileChannel.open(
+        try (FileChannel channel = PrivateFiles.open(
                 unfinished,
                 StandardOpenOption.CREATE,
                 StandardOpenOption.TRUNCATE_EXISTING,

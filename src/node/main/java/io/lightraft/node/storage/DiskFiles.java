@@ -1,6 +1,7 @@
 package io.lightraft.node.storage;
 
 import io.lightraft.common.Disks;
+import io.lightraft.common.PrivateFiles;
 import io.lightraft.node.storage.segment.LogFiles;
 import io.lightraft.node.storage.segment.StorageException;
 import java.io.EOFException;
@@ -34,7 +35,7 @@ final class DiskFiles implements LogFiles {
         try {
             createDurably(absolute);
             FileChannel channel =
-                    FileChannel.open(absolute.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                    PrivateFiles.open(absolute.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             try {
                 takeLock(channel, absolute);
             } catch (IOException | RuntimeException e) {
@@ -66,7 +67,7 @@ final class DiskFiles implements LogFiles {
             missing.push(path);
         }
         for (Path path : missing) {
-            Files.createDirectories(path);
+            PrivateFiles.createDirectories(path);
             Path parent = path.getParent();
             if (parent != null) {
                 Disks.sync(parent);
@@ -88,7 +89,7 @@ final class DiskFiles implements LogFiles {
 
     @Override
     public OpenFile create(String name) throws IOException {
-        return new DiskFile(FileChannel.open(
+        return new DiskFile(PrivateFiles.open(
                 directory.resolve(name),
                 StandardOpenOption.CREATE_NEW,
                 StandardOpenOption.READ,

@@ -2,6 +2,7 @@ package io.lightraft.node.transport;
 
 import io.lightraft.common.Disks;
 import io.lightraft.common.LargeFiles;
+import io.lightraft.common.PrivateFiles;
 import io.lightraft.node.transport.peer.Lineage;
 import io.lightraft.node.transport.peer.PeerRefusedException;
 import io.lightraft.node.transport.snapshot.SnapshotHead;
@@ -114,7 +115,7 @@ public final class RaftSnapshotServlet extends HttpServlet {
         // A part that is a duplicate or out of order is not written. The answer says how much of the file is here.
         if (part.length > 0 && head.offset() == have && have + part.length <= head.fileBytes()) {
             try {
-                Files.write(staged, part, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+                Files.write(PrivateFiles.ensure(staged), part, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
                 LargeFiles.syncIfDue(staged, have, have + part.length);
                 have += part.length;
             } catch (IOException e) {

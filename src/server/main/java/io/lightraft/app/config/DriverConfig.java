@@ -75,6 +75,18 @@ public record DriverConfig(
         return existing;
     }
 
+    /** Like {@link #existing}, with the files that don't count as data: notes, and what a crash has left unfinished. */
+    public List<Path> owned(int nodeIndex) throws IOException {
+        List<Path> owned = existing(nodeIndex);
+        addExisting(restored(nodeIndex), owned);
+        String besideDatabase = database(nodeIndex).getFileName() + ".";
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(
+                directory(), file -> file.getFileName().toString().startsWith(besideDatabase))) {
+            files.forEach(owned::add);
+        }
+        return owned;
+    }
+
     /** Unlike {@link Files#walk}, this doesn't fail if a running node deletes a file meanwhile. */
     private static void addExisting(Path path, List<Path> existing) throws IOException {
         if (!Files.exists(path)) {
@@ -96,7 +108,7 @@ public record DriverConfig(
     public void giveToOwnerOf(Path model, int nodeIndex) {
         try {
             UserPrincipal owner = Files.getOwner(model);
-            for (Path file : existing(nodeIndex)) {
+            for (Path file : owned(nodeIndex)) {
                 Files.setOwner(file, owner);
             }
         } catch (IOException e) {

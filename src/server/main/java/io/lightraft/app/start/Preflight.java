@@ -7,6 +7,7 @@ import io.lightraft.app.config.NodeConfig;
 import io.lightraft.app.config.SecurityConfig;
 import io.lightraft.app.config.StartupException;
 import io.lightraft.common.HostPort;
+import io.lightraft.common.PrivateFiles;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -196,7 +197,7 @@ public final class Preflight {
      */
     public static void checkWritable(String use, Path directory, String setting) {
         try {
-            Files.createDirectories(directory);
+            PrivateFiles.createDirectories(directory);
             Files.delete(Files.createTempFile(directory, "lightraft-", ".probe"));
         } catch (IOException e) {
             String reason = e instanceof FileAlreadyExistsException exists

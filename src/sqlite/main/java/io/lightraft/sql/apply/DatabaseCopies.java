@@ -1,6 +1,7 @@
 package io.lightraft.sql.apply;
 
 import io.lightraft.common.Disks;
+import io.lightraft.common.PrivateFiles;
 import io.lightraft.node.api.state.StateMachine;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.connection.ClusterLimits;
@@ -61,7 +62,8 @@ public final class DatabaseCopies {
             SqliteConnections.execute(source, "BEGIN");
             SqliteConnections.loadSchema(source);
             // No pauses or retries for a busy database.
-            int code = source.getDatabase().backup("main", target.toString(), growing, 0, 0, PAGES_PER_STEP);
+            int code = source.getDatabase()
+                    .backup("main", PrivateFiles.ensure(target).toString(), growing, 0, 0, PAGES_PER_STEP);
             if (code != SQLiteErrorCode.SQLITE_OK.code) {
                 throw new SQLiteException(
                         "SQLite could not copy it to " + target + " (result code " + code + ")",
@@ -103,7 +105,7 @@ public final class DatabaseCopies {
             new StandIns(source, StandIns.Behavior.COPY).run(() -> {
                 try (PreparedStatement vacuum = source.prepareStatement("VACUUM INTO ?")) {
                     delete(target); // left by the attempt before
-                    vacuum.setString(1, target.toString());
+                    vacuum.setString(1, PrivateFiles.ensure(target).toString());
                     vacuum.execute();
                 } catch (IOException e) {
                     throw new SQLException(e);

@@ -2,6 +2,7 @@ package io.lightraft.sql.apply;
 
 import io.lightraft.common.DaemonThreads;
 import io.lightraft.common.Disks;
+import io.lightraft.common.PrivateFiles;
 import io.lightraft.sql.rows.DifferingRow;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -79,7 +80,7 @@ final class DifferingRows {
         }
         try {
             Iterable<String> lines = () -> rows.stream().map(Finding::line).iterator();
-            Files.write(file, lines, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            Files.write(PrivateFiles.ensure(file), lines, StandardOpenOption.APPEND);
             Disks.sync(file);
             Disks.sync(Disks.directoryOf(file));
         } catch (IOException e) {

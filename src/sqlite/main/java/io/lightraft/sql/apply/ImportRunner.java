@@ -1,5 +1,6 @@
 package io.lightraft.sql.apply;
 
+import io.lightraft.common.PrivateFiles;
 import io.lightraft.node.api.state.EntryHeader;
 import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
 import io.lightraft.sql.command.Column;
@@ -115,7 +116,8 @@ final class ImportRunner {
     private void unpack(Command.Import command) throws IOException {
         Inflater inflater = new Inflater();
         try (InputStream in = new InflaterInputStream(command.packedRows().get(), inflater, BUFFER_BYTES);
-                RandomAccessFile out = new RandomAccessFile(file, "rw")) {
+                RandomAccessFile out =
+                        new RandomAccessFile(PrivateFiles.ensure(file.toPath()).toFile(), "rw")) {
             out.setLength(0);
             out.seek(ImportStep.PAGE_BYTES);
             byte[] buffer = new byte[BUFFER_BYTES];

@@ -1,6 +1,7 @@
 package io.lightraft.sql.apply;
 
 import io.lightraft.common.Disks;
+import io.lightraft.common.PrivateFiles;
 import io.lightraft.node.api.state.StateMachine.AppliedPosition;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.Rules;
@@ -22,7 +23,6 @@ import io.lightraft.sql.table.InternalTables;
 import io.lightraft.sql.table.LineageTable;
 import io.lightraft.sql.table.RunningHash;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.HashSet;
@@ -85,9 +85,9 @@ final class OpenDatabase {
     static OpenDatabase open(Path file, ClusterLimits seed) {
         WriteConnection writer = null;
         try {
-            Files.createDirectories(Disks.directoryOf(file));
+            PrivateFiles.createDirectories(Disks.directoryOf(file));
             DatabaseCopies.finishReplacement(file);
-            writer = new WriteConnection(file, seed);
+            writer = new WriteConnection(PrivateFiles.ensure(file), seed);
             return new OpenDatabase(writer);
         } catch (IOException | SQLException | IllegalStateException | DataAccessException e) {
             JdbcUtils.closeConnection(writer == null ? null : writer.connection());

@@ -1,10 +1,12 @@
 package io.lightraft.sql.connection;
 
+import io.lightraft.common.PrivateFiles;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.function.AddedFunctions;
 import io.lightraft.sql.function.NodeFunctions;
 import io.lightraft.sql.function.VectorFunctions;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -70,6 +72,11 @@ public final class SqliteConnections {
 
     /** Opens a file that is being built and is useless if that fails, so nothing is synced to disk meanwhile. */
     public static SQLiteConnection openNew(Path file, ClusterLimits limits) throws SQLException {
+        try {
+            PrivateFiles.ensure(file);
+        } catch (IOException e) {
+            throw new SQLException("can't create " + file + ": " + e.getMessage(), e);
+        }
         return configure(
                 open(file.toString(), new SQLiteConfig()),
                 limits,

@@ -5,6 +5,7 @@ import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.lightraft.common.PrivateFiles;
 import io.lightraft.sql.connection.WorkMeter;
 import io.lightraft.sql.connection.WriteConnection;
 import java.io.BufferedInputStream;
@@ -92,7 +93,7 @@ public final class Spool extends OutputStream {
             throw new IOException("the spool is closed");
         } else if (file == null) {
             Path path = Path.of(database + ".rows-" + UUID.randomUUID());
-            file = FileChannel.open(path, CREATE_NEW, READ, WRITE, DELETE_ON_CLOSE);
+            file = PrivateFiles.open(path, CREATE_NEW, READ, WRITE, DELETE_ON_CLOSE);
         }
         return file;
     }

@@ -78,6 +78,9 @@ public interface Place extends AutoCloseable {
     /** Deletes a file. Does nothing if there is no file of this name. */
     void delete(String name) throws IOException;
 
+    /** Keeps the machine's other users out of a folder. Does nothing in a store that has its own access control. */
+    default void makePrivate(String folder) throws IOException {}
+
     /** The place as the user wrote it. */
     @Override
     String toString();
