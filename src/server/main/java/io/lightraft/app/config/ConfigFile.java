@@ -63,12 +63,14 @@ public final class ConfigFile {
      */
     static ClusterConfig parse(String file, String content) {
         String text = content.startsWith("\uFEFF") ? content.substring(1) : content;
-        CountingReader reader = new CountingReader(text);
+        // The parser fails on a block's name that no line break follows.
+        CountingReader reader = new CountingReader(text + "\n");
         try {
             Map<String, Object> values = TomlBlock.keysOf(new TomlParser().parse(reader));
             return new ConfigFile(new TomlBlock(file, lines(text), "", values)).cluster();
         } catch (ParsingException e) {
-            throw new StartupException(file + ":" + reader.line + ": not valid TOML: "
+            long line = Math.min(reader.line, text.lines().count());
+            throw new StartupException(file + ":" + line + ": not valid TOML: "
                     + String.valueOf(e.getMessage()).replaceAll("\\s+", " "));
         }
     }

@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ConfigFileTests {
 
@@ -356,5 +358,11 @@ class ConfigFileTests {
         StartupException refusal = catchThrowableOfType(StartupException.class, () -> parse(text));
         assertThat(refusal).as("what is refused").isNotNull();
         return String.valueOf(refusal.getMessage());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"[limits]", "[raft]", "[http]", "[limits]  ", "[limits] # none", "[raft]\r\n[limits]"})
+    void aFileMayEndInAnEmptyBlock(String end) {
+        assertThat(parse(CLUSTER + NODE_0 + DRIVER + end)).isEqualTo(parse(CLUSTER + NODE_0 + DRIVER));
     }
 }
