@@ -5,6 +5,7 @@ import io.lightraft.app.config.BackupConfig;
 import io.lightraft.app.config.ClusterConfig;
 import io.lightraft.app.config.DriverConfig;
 import io.lightraft.app.config.HttpConfig;
+import io.lightraft.app.config.LiteralPaths;
 import io.lightraft.app.config.NodeConfig;
 import io.lightraft.app.config.RaftTimings;
 import io.lightraft.app.config.SecurityConfig;
@@ -55,6 +56,9 @@ record EmbeddedCluster(ClusterConfig config, NodeConfig own, Set<Port> ports) {
     private static final RaftTimings ALONE = new RaftTimings(50, 200, RaftTimings.DEFAULT.logEntries(), 0);
 
     static EmbeddedCluster of(LightraftProperties properties) {
+        LiteralPaths.check("lightraft.directory", properties.directory());
+        LiteralPaths.check("lightraft.secret-file", properties.secretFile());
+        LiteralPaths.check("lightraft.admin-password-file", properties.adminPasswordFile());
         List<HostPort> addresses = addresses(properties.nodes());
         boolean alone = addresses.isEmpty();
         int own = ownIndex(properties, addresses);
@@ -133,6 +137,8 @@ record EmbeddedCluster(ClusterConfig config, NodeConfig own, Set<Port> ports) {
         if (backup.to().isBlank()) {
             return null;
         }
+        LiteralPaths.check("lightraft.backup.to", backup.to());
+        LiteralPaths.check("lightraft.backup.key-file", backup.keyFile());
         checkRange("lightraft.backup.interval-seconds", backup.intervalSeconds(), 1, BackupConfig.MAX_INTERVAL_SECONDS);
         checkRange("lightraft.backup.keep-days", backup.keepDays(), 0, BackupConfig.MAX_KEEP_DAYS);
         BackupConfig config = new BackupConfig(

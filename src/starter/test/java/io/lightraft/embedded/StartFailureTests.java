@@ -11,6 +11,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -102,5 +103,14 @@ class StartFailureTests {
         assertRefused("lightraft.jdbc: Unknown connection property 'lebel'", Map.of("lightraft.jdbc.lebel", "none"));
         assertRefused("'soon' for property socketTimeout", Map.of("lightraft.jdbc.socket-timeout", "soon"));
         assertRefused("'maybe' for property foreign_keys", Map.of("lightraft.jdbc.foreign.keys", "maybe"));
+    }
+
+    @Test
+    void aPathThatNeedsAShellIsNamedWithItsProperty() {
+        for (String name : List.of("directory", "secret-file", "admin-password-file", "backup.to")) {
+            for (String path : List.of("~/db", "${UNSET_FOLDER}/db")) {
+                assertRefused("lightraft." + name + " is \"" + path + "\"", Map.of("lightraft." + name, path));
+            }
+        }
     }
 }

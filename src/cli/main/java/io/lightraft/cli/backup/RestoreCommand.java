@@ -2,6 +2,7 @@ package io.lightraft.cli.backup;
 
 import io.lightraft.app.config.ClusterConfig;
 import io.lightraft.app.config.ConfigFile;
+import io.lightraft.app.config.LiteralPaths;
 import io.lightraft.app.config.NodeConfig;
 import io.lightraft.app.config.StartupException;
 import io.lightraft.app.start.StartOptions;
@@ -73,6 +74,7 @@ public final class RestoreCommand extends ArchiveCommand {
     @Override
     protected int run() throws IOException {
         if (embedded != null) {
+            LiteralPaths.check("--embedded", embedded);
             return toApplication(target(), path(embedded));
         }
         return nodeIndex == null ? toFile(target()) : toNode(target());

@@ -109,6 +109,7 @@ public final class ConfigFile {
         root.refuseUnknown(BLOCKS);
         TomlBlock cluster = root.section("cluster");
         ClusterBlock keys = cluster.read(new ClusterBlock("", null, false, null, false), "name");
+        LiteralPaths.check(cluster, "secretFile", "adminPasswordFile");
         String name = keys.name();
         if (!CLUSTER_NAME.matcher(name).matches()) {
             throw cluster.wrong("name", "must be 1 to 64 printable ASCII characters");
@@ -124,7 +125,13 @@ public final class ConfigFile {
                 root.section("limits").read(Limits.DEFAULT),
                 http(),
                 security(keys),
-                root.has("backup") ? root.section("backup").read(BackupConfig.DEFAULT, "to") : null);
+                backup());
+    }
+
+    private @Nullable BackupConfig backup() {
+        TomlBlock block = root.section("backup");
+        LiteralPaths.check(block, "to", "keyFile");
+        return root.has("backup") ? block.read(BackupConfig.DEFAULT, "to") : null;
     }
 
     private DriverConfig driver() {
@@ -133,6 +140,7 @@ public final class ConfigFile {
         if (!driver.name().equals("sqlite")) {
             throw block.wrong("name", "must be \"sqlite\", the only driver, but is \"" + driver.name() + "\"");
         }
+        LiteralPaths.check(block, "pathPrefix");
         try {
             Path unused = Path.of(driver.pathPrefix());
         } catch (InvalidPathException e) {
@@ -188,7 +196,9 @@ public final class ConfigFile {
     }
 
     private @Nullable TlsFiles tls(String section, String... required) {
-        return root.has(section) ? root.section(section).read(new TlsFiles("", "", null), required) : null;
+        TomlBlock block = root.section(section);
+        LiteralPaths.check(block, "certificate", "privateKey", "ca");
+        return root.has(section) ? block.read(new TlsFiles("", "", null), required) : null;
     }
 
     /** Counts the lines read. The parser's errors have no line number, but they are on the last line read. */

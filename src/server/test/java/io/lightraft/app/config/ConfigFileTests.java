@@ -365,4 +365,25 @@ class ConfigFileTests {
     void aFileMayEndInAnEmptyBlock(String end) {
         assertThat(parse(CLUSTER + NODE_0 + DRIVER + end)).isEqualTo(parse(CLUSTER + NODE_0 + DRIVER));
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"~/db/a", "~ann/a", "./~/a", "${DATA}/a", "/srv/$USER/a", "a-$(POD)", "%APPDATA%/a"})
+    void aPathThatNeedsAShellIsRefused(String path) {
+        String valid = CLUSTER + NODE_0 + DRIVER;
+        String value = " = '" + path + "'\n";
+
+        assertThat(refused(valid.replace("data/lightraft", path))).contains(":8: driver.pathPrefix", "is not expanded");
+        assertThat(refused(CLUSTER + "secretFile" + value + NODE_0 + DRIVER)).contains("secretFile", "is not expanded");
+        assertThat(refused(valid + "[backup]\nto" + value)).contains("backup.to", "is not expanded");
+        assertThat(refused(valid + "[clientTls]\nca" + value)).contains("clientTls.ca", "is not expanded");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"C:/PROGRA~1/a", "//server/c$/a", "data/100%/a", "old~/a", "/mnt/%C3%A4/a"})
+    void theSameCharactersMayBePartOfAName(String path) {
+        assertThat(parse((CLUSTER + NODE_0 + DRIVER).replace("data/lightraft", path))
+                        .driver()
+                        .pathPrefix())
+                .isEqualTo(path);
+    }
 }
