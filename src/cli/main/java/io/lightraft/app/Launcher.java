@@ -6,6 +6,7 @@ import io.lightraft.app.config.ConfigFile;
 import io.lightraft.app.config.NodeConfig;
 import io.lightraft.app.config.StartupException;
 import io.lightraft.app.start.Preflight;
+import io.lightraft.app.start.ServiceLinks;
 import io.lightraft.app.start.StartOptions;
 import io.lightraft.app.start.StartupFailure;
 import io.lightraft.app.start.ThisMachine;
@@ -38,6 +39,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.StandardEnvironment;
 import org.springframework.web.context.support.AnnotationConfigWebApplicationContext;
 
 /** Runs this process as a server: starts one {@link Node}, or all nodes of {@code lightraft.toml}, and stops them. */
@@ -105,7 +107,10 @@ public final class Launcher {
      * sets up logging.
      */
     private ApplicationContext settings(List<String> arguments) {
+        StandardEnvironment environment = new StandardEnvironment();
+        ServiceLinks.hide(environment, service -> true);
         ConfigurableApplicationContext context = new SpringApplicationBuilder(Settings.class)
+                .environment(environment)
                 .bannerMode(Banner.Mode.OFF)
                 .logStartupInfo(false)
                 .web(WebApplicationType.NONE)
@@ -214,6 +219,7 @@ public final class Launcher {
     private static void startManagement(Node node) {
         ConfigurableApplicationContext context = node.context();
         AnnotationConfigWebApplicationContext management = new AnnotationConfigWebApplicationContext();
+        ServiceLinks.hide(management.getEnvironment(), service -> true);
         management.setParent(context);
         management.register(ManagementConfiguration.class);
         try {

@@ -1,5 +1,6 @@
 package io.lightraft.embedded;
 
+import io.lightraft.app.start.ServiceLinks;
 import io.lightraft.jdbc.spring.Leftovers;
 import io.lightraft.jdbc.spring.SqliteDefaults;
 import io.lightraft.jdbc.value.CompatibilityMode;
@@ -53,6 +54,13 @@ public class LightraftAutoConfiguration {
                     POOL_INIT_SQL);
         }
         return lightraftNode.dataSource();
+    }
+
+    /** Only services that are named like our properties: the application may use the variables of the others. */
+    @Bean
+    static BeanFactoryPostProcessor lightraftServiceLinks(ConfigurableEnvironment environment) {
+        return beans -> ServiceLinks.hide(
+                environment, service -> service.matches("LIGHTRAFT_(HTTP|NC|(BACKUP|JDBC|LIMITS)(_.*)?)"));
     }
 
     /** Sets the defaults once all bean definitions are known, since they show whose DataSource the libraries get. */
