@@ -4,6 +4,7 @@ import io.lightraft.app.config.ClusterConfig;
 import io.lightraft.app.config.DriverConfig;
 import io.lightraft.app.config.NodeConfig;
 import io.lightraft.app.config.RaftTimings;
+import io.lightraft.app.start.NodeOrder;
 import io.lightraft.backup.save.ContinuousBackup;
 import io.lightraft.node.Replica;
 import io.lightraft.node.ReplicaParts;
@@ -48,6 +49,7 @@ class ReplicaConfiguration {
             Quarantine quarantine,
             Snapshots snapshots,
             NodeOptions options) {
+        NodeOrder.check(cluster, node, stateMachine.applied().members());
         RaftTimings timings = cluster.raft();
         ReplicaConfig config = ReplicaConfig.of(
                 node.id(),

@@ -85,8 +85,15 @@ public record StartOptions(Path config, @Nullable String index, List<String> spr
             throw new StartupException(INDEX + "=" + index + " (or " + VARIABLE + ") is not a number; " + known);
         }
         if (!index.matches("\\d{1,9}") || Integer.parseInt(index) > last) {
+            boolean hasData = cluster.driver().nodesWithData().stream()
+                    .map(String::valueOf)
+                    .anyMatch(index::equals);
+            String order = hasData
+                    ? ", but node " + index + " has data here. Nodes are numbered by their order, so put back any"
+                            + " [[nodes]] block that was deleted, even a removed node's"
+                    : "";
             throw new StartupException(INDEX + "=" + index + ": " + known
-                    + (cluster.pattern() == null ? "" : ", because count is " + (last + 1)));
+                    + (cluster.pattern() == null ? order : ", because count is " + (last + 1)));
         }
         return List.of(cluster.nodes().get(Integer.parseInt(index)));
     }

@@ -9,6 +9,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The {@code [driver]} block.
@@ -85,6 +88,18 @@ public record DriverConfig(
             files.forEach(owned::add);
         }
         return owned;
+    }
+
+    /** Returns the indexes of the nodes that have a database here. */
+    public List<Integer> nodesWithData() {
+        String prefix = Path.of(pathPrefix + "-").toFile().getName();
+        Pattern name = Pattern.compile(Pattern.quote(prefix) + "(\\d{1,9})\\.sqlite");
+        return Stream.ofNullable(directory().toFile().list())
+                .flatMap(Stream::of)
+                .map(name::matcher)
+                .filter(Matcher::matches)
+                .map(found -> Integer.valueOf(found.group(1)))
+                .toList();
     }
 
     /** Unlike {@link Files#walk}, this doesn't fail if a running node deletes a file meanwhile. */

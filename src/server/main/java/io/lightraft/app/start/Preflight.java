@@ -42,7 +42,12 @@ public final class Preflight {
         checkPeersAreKnown(cluster.security(), nodes);
         checkClientsLogIn(cluster.security(), nodes);
         checkPeersCanConnect(cluster, nodes);
-        checkPorts(nodes);
+        try {
+            checkPorts(nodes);
+        } catch (StartupException unusable) {
+            nodes.forEach(node -> NodeOrder.checkFile(cluster, node)); // the ports may be another node's
+            throw unusable;
+        }
         nodes.forEach(node -> checkOwnFiles(cluster.driver(), node.index()));
     }
 

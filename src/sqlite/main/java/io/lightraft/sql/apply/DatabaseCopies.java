@@ -229,6 +229,11 @@ public final class DatabaseCopies {
         read(copy, Check.FORMAT);
     }
 
+    /** Returns the last entry applied in a file, without locks and without its write-ahead log. */
+    public static StateMachine.AppliedPosition peek(Path file) throws IOException {
+        return read(file, Check.FORMAT);
+    }
+
     /** Checks a copy's format and all of its pages, and returns the last entry applied in it. */
     static StateMachine.AppliedPosition inspect(Path copy) throws IOException {
         return read(copy, Check.FORMAT_AND_PAGES);
