@@ -90,6 +90,9 @@ final class FrameDispatcher<R> {
             core.failover.otherCampaigns(request);
         }
         core.health.received(message);
+        if (message instanceof Message.HeartbeatResponse) {
+            core.caughtUp.answeredHeartbeat(from);
+        }
         if (message instanceof Message.InstallSnapshot install) {
             snapshotArrived(install);
         } else if (!core.arrivals.ignores(message)) {

@@ -22,6 +22,7 @@ import io.lightraft.node.health.Starvation;
 import io.lightraft.node.lease.ClockReading;
 import io.lightraft.node.lease.ReadLeases;
 import io.lightraft.node.membership.BlankNodeAdmission;
+import io.lightraft.node.membership.CaughtUpMembers;
 import io.lightraft.node.membership.ClusterBootstrap;
 import io.lightraft.node.membership.FileComparison;
 import io.lightraft.node.membership.Members;
@@ -81,6 +82,7 @@ public final class ReplicaCore<R> {
     private final FileComparison fileComparison;
     final RemovedNodes removed;
     final StatusView view;
+    final CaughtUpMembers caughtUp;
     final MembershipChanges membership;
     final LeadershipTransfer transfer;
     final ClusterBootstrap bootstrap;
@@ -151,7 +153,9 @@ public final class ReplicaCore<R> {
         this.view = new StatusView(config, raft, members, removed, contacts, bootstrap::situation, health::standstill);
         this.leases = new ReadLeases(
                 raft, leaseSettings, incarnation, hasAlwaysBeenAlone(config, applied), this::sendIfKnown);
-        this.membership = new MembershipChanges(raft, members, contacts::isConnected, this::isReady, leases::letRunOut);
+        this.caughtUp =
+                new CaughtUpMembers(raft, contacts::isConnected, health::faultOf, config.electionTimeoutTicks());
+        this.membership = new MembershipChanges(raft, members, caughtUp, this::isReady, leases::letRunOut);
         this.transfer = new LeadershipTransfer(raft, contacts::isConnected, () -> leases.letRunOut(raft.id()), config);
         this.divergence = new DivergenceDetector(
                 config.raftId(), raft::confState, hashes, quarantine, this::sendToOthers, config.howTo());

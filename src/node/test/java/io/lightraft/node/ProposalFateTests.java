@@ -105,9 +105,15 @@ class ProposalFateTests {
             Node removed = cluster.follower();
             cluster.run(100);
             cluster.nodes.values().forEach(node -> node.writeTicks = 3); // so that both entries commit together
-            leader.propose("first", LONG);
-            cluster.run(1);
             leader.changeMembers(MemberRequest.remove(removed.member.nodeId()), 1_000);
+            for (int tick = 0; tick < 100; tick++) { // until the removal is appended, behind other writes
+                leader.propose("earlier" + tick, LONG);
+                long before = leader.status().lastLogIndex();
+                cluster.run(1);
+                if (leader.status().lastLogIndex() > before + 1) {
+                    break;
+                }
+            }
             CompletableFuture<String> write = removed.propose("late", 150);
             cluster.run(200);
 

@@ -150,6 +150,11 @@ public final class NodeHealth {
         peers.received(peer, report);
     }
 
+    /** Returns the fault that a peer has recently reported. */
+    public Fault faultOf(long peer) {
+        return peers.faults().getOrDefault(NodeId.ofRaftId(peer), Fault.NONE);
+    }
+
     /** Whether another node reports that it has applied the entry, which shows that the entry is not at fault. */
     public boolean isAppliedElsewhere(long index) {
         return peers.hasAnyApplied(index);

@@ -3,12 +3,9 @@ package io.lightraft.node.membership;
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.MemberRequest;
 import io.lightraft.node.api.NodeAddresses;
-import io.lightraft.node.membership.MembershipChanges.Lag;
 import io.lightraft.raft.Raft;
 import io.lightraft.raft.api.ConfState;
 import java.util.List;
-import java.util.function.LongFunction;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -36,13 +33,12 @@ record MemberReplacement(Raft raft, MembershipRules rules, MemberRequest request
         return rules.check(new MemberRequest(missing(), List.of(), List.of(), List.of()));
     }
 
-    /** Step 2: describes which new nodes still have to catch up. Empty when all have. */
-    String behind(LongFunction<Lag> lag) {
+    /** Step 2: returns the raft ids of the new voters that still have to catch up. */
+    List<Long> behind() {
         return newVoters().stream()
-                .filter(node -> lag.apply(node.raftId()) != Lag.SMALL)
-                .map(node -> "node " + node
-                        + (lag.apply(node.raftId()) == Lag.UNKNOWN ? " (no response)" : " (still behind)"))
-                .collect(Collectors.joining(", "));
+                .map(NodeId::raftId)
+                .filter(id -> !rules.caughtUp().has(id))
+                .toList();
     }
 
     /** Step 3: returns the change that promotes the new nodes, and removes or demotes the old ones. */

@@ -193,6 +193,14 @@ public final class Members {
         return peers;
     }
 
+    /** Whether recording this member gives it an rpc address that is neither recorded nor in use now. */
+    boolean changesRoute(Member member) {
+        Member recorded = current.get(member.raftId());
+        return recorded != null
+                && !recorded.rpcAddress().equals(member.rpcAddress())
+                && !member.rpcAddress().equals(peers().get(member.raftId()));
+    }
+
     private static void addUnlessTaken(Map<Long, String> peers, Member member) {
         if (!peers.containsValue(member.rpcAddress())) {
             peers.putIfAbsent(member.raftId(), member.rpcAddress());

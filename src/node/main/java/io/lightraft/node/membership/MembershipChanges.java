@@ -5,7 +5,6 @@ import io.lightraft.node.api.LoopDeadline;
 import io.lightraft.node.api.MemberRequest;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.raft.Raft;
-import io.lightraft.raft.api.PeerStatus;
 import io.lightraft.raft.api.ProposeResult;
 import io.lightraft.raft.api.ProposeResult.Outcome;
 import io.lightraft.raft.api.Role;
@@ -14,7 +13,6 @@ import io.lightraft.raft.confchange.ConfChange.Change;
 import io.lightraft.raft.confchange.ConfChange.Kind;
 import io.lightraft.raft.confchange.ConfChange.Transition;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -30,11 +28,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MembershipChanges {
 
-    /** A learner that lags by no more than this does not slow down commits as a voter. */
-    private static final long SMALL_LAG_ENTRIES = 100;
-
     private final Raft raft;
     private final MembershipRules rules;
+    private final CaughtUpMembers caughtUp;
     private final HowTo howTo;
     private final BooleanSupplier ownTermCommitted;
     private final LongPredicate letLeaseRunOut;
@@ -53,6 +49,14 @@ public final class MembershipChanges {
 
         private long term;
 
+        /** Names the nodes that it waits for. */
+        private String behind = "";
+
+        /** Whether the nodes that it counts on have caught up. Its wait for a lease may outlast that round. */
+        private boolean isSafe;
+
+        private boolean isFirstRound = true;
+
         PendingRequest(
                 MemberRequest members,
                 CompletableFuture<Void> future,
@@ -68,20 +72,20 @@ public final class MembershipChanges {
     /**
      * Creates an instance with no request pending.
      *
-     * @param isConnected whether the member with this raft id is connected
      * @param ownTermCommitted whether this leader has committed an entry of its own term
      * @param letLeaseRunOut stops renewing a member's read lease for now, and returns whether it has run out
      */
     public MembershipChanges(
             Raft raft,
             Members members,
-            LongPredicate isConnected,
+            CaughtUpMembers caughtUp,
             BooleanSupplier ownTermCommitted,
             LongPredicate letLeaseRunOut) {
         this.letLeaseRunOut = letLeaseRunOut;
         this.raft = raft;
         this.howTo = members.howTo();
-        this.rules = new MembershipRules(raft, members, isConnected);
+        this.rules = new MembershipRules(raft, members, caughtUp);
+        this.caughtUp = caughtUp;
         this.ownTermCommitted = ownTermCommitted;
     }
 
@@ -90,7 +94,7 @@ public final class MembershipChanges {
      *
      * @param future completes when the change is in force and no configuration is joint. Fails with {@link
      *     ReplicaException.Rejected} when the request is invalid, {@link ReplicaException.Busy} while another one is
-     *     being carried out or if too few voters would be reachable, {@link ReplicaException.NoLeader} when this node
+     *     being carried out or if it counts on nodes that are down or behind, {@link ReplicaException.NoLeader} when this node
      *     does not lead, and {@link ReplicaException.OutcomeUnknown} when it was begun and not completed
      */
     public void propose(MemberRequest request, CompletableFuture<Void> future, LoopDeadline deadline) {
@@ -99,6 +103,7 @@ public final class MembershipChanges {
             MemberReplacement replacement =
                     request.isReplacement() ? new MemberReplacement(raft, rules, request) : null;
             pending = new PendingRequest(request, future, deadline, replacement);
+            caughtUp.beginRound();
             proceed(pending);
         } catch (ReplicaException refusal) {
             future.completeExceptionally(refusal);
@@ -142,7 +147,7 @@ public final class MembershipChanges {
                 append(additions);
             } else if (replacement.isDone()) {
                 finish(request, null);
-            } else if (replacement.behind(this::lag).isEmpty()) {
+            } else if (request.isSafe || !waitsFor(request, replacement.behind())) {
                 complete(request, replacement.exchange());
             }
         } catch (ReplicaException refusal) {
@@ -150,7 +155,20 @@ public final class MembershipChanges {
         }
     }
 
+    /** Records the nodes that a request waits for, and returns whether there are any. */
+    private boolean waitsFor(PendingRequest request, List<Long> behind) {
+        // Early in a later round nobody has answered yet, so the previous round says more.
+        if (behind.isEmpty() || request.behind.isEmpty() || request.isFirstRound || caughtUp.isRoundOver()) {
+            request.behind = caughtUp.describeMissing(behind);
+        }
+        return !behind.isEmpty();
+    }
+
     private void complete(PendingRequest request, MembershipRules.Step last) {
+        request.isSafe = request.isSafe || !waitsFor(request, rules.behind(last));
+        if (!request.isSafe) {
+            return;
+        }
         // A removed node gets no more entries, so writes would have to wait for its lease.
         boolean leasesRanOut = true;
         for (Change change : last.changes()) {
@@ -203,9 +221,10 @@ public final class MembershipChanges {
      * @param promote whether to promote a learner that has caught up, if no request is pending
      */
     public void tick(long nowMillis, boolean promote) {
+        caughtUp.tick();
         PendingRequest request = pending;
         if (request == null) {
-            if (promote && isFree()) {
+            if ((promote || caughtUp.isRoundOver()) && isFree()) {
                 promoteCaughtUpLearner();
             }
         } else if (raft.role() != Role.LEADER) {
@@ -214,6 +233,10 @@ public final class MembershipChanges {
             fail(request, whyLate(request), ReplicaException.Busy::new);
         } else {
             proceed(request);
+            request.isFirstRound &= !caughtUp.isRoundOver();
+        }
+        if (caughtUp.isRoundOver()) {
+            caughtUp.beginRound();
         }
     }
 
@@ -238,36 +261,17 @@ public final class MembershipChanges {
         }
     }
 
-    private String whyLate(PendingRequest request) {
-        String behind = request.replacement == null ? "" : request.replacement.behind(this::lag);
-        return behind.isEmpty()
+    private static String whyLate(PendingRequest request) {
+        return request.behind.isEmpty()
                 ? "the membership change timed out"
-                : "the new nodes did not catch up in time: " + behind;
+                : "the change counts on nodes that did not catch up in time: " + request.behind;
     }
 
     private void promoteCaughtUpLearner() {
-        raft.peers().entrySet().stream()
-                .filter(peer -> peer.getValue().learner() && !rules.staysLearner(peer.getKey()))
-                .map(Map.Entry::getKey)
-                .filter(id -> lag(id) == Lag.SMALL)
+        raft.confState().learners().stream()
+                .filter(id -> !rules.staysLearner(id) && caughtUp.has(id))
                 .findFirst()
                 .ifPresent(id -> append(new MembershipRules.Step(List.of(new Change(Kind.ADD_VOTER, id)), List.of())));
-    }
-
-    /** How far a member is behind the leader's log. */
-    enum Lag {
-        SMALL,
-        LARGE,
-        /** It has not answered lately, or never. */
-        UNKNOWN
-    }
-
-    private Lag lag(long id) {
-        PeerStatus peer = raft.peers().get(id);
-        if (peer == null || !peer.recentActive() || peer.matchIndex() == 0) {
-            return Lag.UNKNOWN;
-        }
-        return peer.replicating() && raft.lastIndex() - peer.matchIndex() <= SMALL_LAG_ENTRIES ? Lag.SMALL : Lag.LARGE;
     }
 
     /**

@@ -17,14 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.LongPredicate;
+import java.util.stream.Stream;
 
 /**
  * Validates requests to change the members. The exceptions that it throws go to the client. Owned by the raft loop.
- *
- * @param isConnected whether the member with this raft id is connected
  */
-record MembershipRules(Raft raft, Members members, LongPredicate isConnected) {
+record MembershipRules(Raft raft, Members members, CaughtUpMembers caughtUp) {
 
     /** The content of one membership entry: the changes, and the addresses that go with them. */
     record Step(List<Change> changes, List<Member> addresses) {}
@@ -37,7 +35,7 @@ record MembershipRules(Raft raft, Members members, LongPredicate isConnected) {
      */
     Step check(MemberRequest request) {
         Step checked = changes(request);
-        refuseLostMajority(checked.changes());
+        refuseLostMajority(checked);
         refuseSharedAddresses(checked.addresses());
         return checked;
     }
@@ -136,28 +134,75 @@ record MembershipRules(Raft raft, Members members, LongPredicate isConnected) {
     }
 
     /** Refuses changes that leave no reachable majority. Nobody could undo them, since that needs a majority too. */
-    private void refuseLostMajority(List<Change> changes) {
-        Set<Long> before = Set.copyOf(raft.confState().voters());
-        Set<Long> after = new TreeSet<>(before);
-        for (Change change : changes) {
+    private void refuseLostMajority(Step step) {
+        Set<Long> after = votersAfter(step);
+        if (after.isEmpty()) {
+            throw new ReplicaException.Rejected("this change would leave no voter. Add another voter first.");
+        }
+        List<Long> down = after.stream()
+                .filter(id -> id != raft.id() && !caughtUp.isConnected(id))
+                .toList();
+        if (!after.equals(voters()) && !leavesMajority(after, down)) {
+            throw new ReplicaException.Busy(
+                    "this change would lose quorum: there is no connection to " + NodeId.namesOfRaftIds(down)
+                            + ". Start or remove the unreachable nodes first."
+                            + seeMembers());
+        }
+        List<Long> moving = moving(step);
+        if (!moving.isEmpty()
+                && !leavesMajority(
+                        after, Stream.concat(down.stream(), moving.stream()).toList())) {
+            throw new ReplicaException.Busy("this change would lose quorum: the majority needs "
+                    + NodeId.namesOfRaftIds(moving) + " at the present address. Start the other voters first, or"
+                    + " change the address in " + members.howTo().nodesSetting() + " and restart the nodes.");
+        }
+    }
+
+    /**
+     * Returns the nodes that a step has to wait for: those that get a vote, and others if too few of the resulting voters
+     * have caught up. A step that only gives votes to such nodes needs nobody whom the cluster didn't need before.
+     */
+    List<Long> behind(Step step) {
+        Set<Long> before = voters();
+        Set<Long> after = votersAfter(step);
+        List<Long> moving = moving(step);
+        List<Long> behind = after.stream().filter(id -> !caughtUp.has(id)).toList();
+        boolean takesVotes = !after.containsAll(before) || !moving.isEmpty();
+        return takesVotes
+                        && !leavesMajority(
+                                after,
+                                Stream.concat(behind.stream(), moving.stream()).toList())
+                ? behind
+                : behind.stream().filter(id -> !before.contains(id)).toList();
+    }
+
+    private static boolean leavesMajority(Set<Long> voters, List<Long> missing) {
+        return voters.stream().filter(id -> !missing.contains(id)).count() > voters.size() / 2;
+    }
+
+    private Set<Long> voters() {
+        return Set.copyOf(raft.confState().voters());
+    }
+
+    private Set<Long> votersAfter(Step step) {
+        Set<Long> after = new TreeSet<>(voters());
+        for (Change change : step.changes()) {
             if (change.kind() == Kind.ADD_VOTER) {
                 after.add(change.nodeId());
             } else if (change.kind() != Kind.UPDATE) {
                 after.remove(change.nodeId());
             }
         }
-        if (after.isEmpty()) {
-            throw new ReplicaException.Rejected("this change would leave no voter. Add another voter first.");
-        }
-        List<Long> missing = after.stream()
-                .filter(id -> id != raft.id() && !isConnected.test(id))
+        return after;
+    }
+
+    /** Returns the voters that get another address than the one at which they are reached now. */
+    private List<Long> moving(Step step) {
+        return step.addresses().stream()
+                .filter(member -> member.raftId() != raft.id() && voters().contains(member.raftId()))
+                .filter(members::changesRoute)
+                .map(Member::raftId)
                 .toList();
-        if (!after.equals(before) && missing.size() >= (after.size() + 1) / 2) {
-            throw new ReplicaException.Busy(
-                    "this change would lose quorum: there is no connection to " + NodeId.namesOfRaftIds(missing)
-                            + ". Start or remove the unreachable nodes first."
-                            + seeMembers());
-        }
     }
 
     /**

@@ -15,6 +15,8 @@
  *     operator's request to it. The answer comes when the change is applied and no configuration is joint.
  * <li><b>A learner becomes a voter by itself</b> once it has caught up. A voter that still has to fetch everything
  *     would slow down commits.
+ * <li><b>No change counts on a node that hasn't caught up</b> ({@code CaughtUpMembers}). Each new voter must have, and
+ *     if votes are taken away or a voter moves, a majority of those that remain.
  * <li><b>A demoted voter stays a learner.</b> That is a flag in the replicated state ({@code Member.staysLearner}), as a
  *     later leader would promote it otherwise. An operator can promote it again.
  * <li><b>New members replace old ones in one joint change</b> ({@code MemberReplacement}), after they have caught up.

@@ -18,6 +18,9 @@ class KeptMajorityTests {
 
     private static final int TIMEOUT = 1000;
 
+    /** The ticks after which all messages that were sent have arrived. */
+    private static final int ON_THE_WAY = 5;
+
     private static CompletableFuture<Void> ask(SimulatedCluster cluster, Node leader, MemberRequest request) {
         CompletableFuture<Void> answer = leader.changeMembers(request, TIMEOUT);
         cluster.run(2 * TIMEOUT);
@@ -72,5 +75,56 @@ class KeptMajorityTests {
         assertThat(ask(cluster, leader, MemberRequest.remove(dead.member.nodeId())))
                 .isCompleted();
         assertWrites(cluster, leader);
+    }
+
+    private static void assertTimedOut(CompletableFuture<Void> change, Node silent) {
+        assertThatThrownBy(change::join)
+                .hasCauseInstanceOf(ReplicaException.Busy.class)
+                .hasMessageContainingAll("node " + silent.member.nodeId() + " (no response)", "Nothing was done");
+    }
+
+    @Test
+    void aLearnerThatHasJustFallenSilentGetsNoVoteAlthoughTheOthersAreAMajority() {
+        SimulatedCluster cluster = new SimulatedCluster(4, 1);
+        Node leader = cluster.leader();
+        Node learner = cluster.follower();
+        NodeId id = learner.member.nodeId();
+        assertThat(ask(cluster, leader, MemberRequest.demote(id))).isCompleted();
+        cluster.isolate(id.raftId());
+        cluster.run(ON_THE_WAY);
+
+        assertTimedOut(ask(cluster, leader, MemberRequest.promote(id)), learner);
+        assertThat(leader.confState().voters()).hasSize(3);
+
+        cluster.heal();
+        assertThat(ask(cluster, leader, MemberRequest.promote(id))).isCompleted();
+    }
+
+    @Test
+    void aVoterThatIsConnectedButSilentDoesNotCountForTheRemainingMajority() {
+        SimulatedCluster cluster = new SimulatedCluster(3, 1);
+        Node leader = cluster.leader();
+        List<Node> followers =
+                cluster.nodes.values().stream().filter(node -> node != leader).toList();
+        Node silent = followers.get(0);
+        NodeId healthy = followers.get(1).member.nodeId();
+        cluster.isolate(silent.member.raftId());
+        cluster.run(ON_THE_WAY);
+
+        for (MemberRequest mistaken : List.of(
+                MemberRequest.remove(healthy),
+                MemberRequest.demote(healthy),
+                MemberRequest.remove(leader.member.nodeId()),
+                MemberRequest.add(new NodeAddresses(healthy, null, "elsewhere:1", null)))) {
+            assertTimedOut(ask(cluster, leader, mistaken), silent);
+        }
+
+        assertWrites(cluster, leader);
+        assertThat(ask(cluster, leader, MemberRequest.remove(silent.member.nodeId())))
+                .isCompleted();
+        assertThatThrownBy(
+                        ask(cluster, leader, MemberRequest.add(new NodeAddresses(healthy, null, "elsewhere:1", null)))
+                                ::join)
+                .hasMessageContaining("the majority needs node " + healthy);
     }
 }
