@@ -186,7 +186,11 @@ public final class ReplicaCore<R> {
                 view::whyNoAnswer);
         this.upgrade = new RulesUpgrade(rules, config.upgrades(), raft, contacts, divergence, this::proposeOwn);
         this.comparisons = new ComparisonSchedule(
-                config.verifyIntervalMillis(), divergence::lastContentIndex, () -> proposeOwn(hashes.contentCommand()));
+                config.verifyIntervalMillis(),
+                quarantine.record(),
+                () -> nowWallMillis,
+                divergence::lastContentIndex,
+                () -> proposeOwn(hashes.contentCommand()));
         this.reads = new LinearizableReads(
                 incarnation,
                 2 * config.heartbeatTicks(),
@@ -469,7 +473,9 @@ public final class ReplicaCore<R> {
             divergence.announceDamage(raft.appliedIndex());
         }
         comparisons.tick(
-                nowMillis, raft.role() == Role.LEADER, isReady() && divergence.wantsComparison(contacts::isConnected));
+                nowMillis,
+                isReady() && raft.role() == Role.LEADER,
+                isReady() && divergence.wantsComparison(contacts::isConnected));
         failover.tick();
     }
 

@@ -2,13 +2,16 @@ package io.lightraft.node.health;
 
 import io.lightraft.common.Backoff;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
  * Has the leader start a comparison of all content when there was none for a long time. Every node keeps the time, so
- * that a new leader continues the schedule. Any node may also want one, but waits longer each time: a client can cause
+ * that a new leader continues the schedule, and saves it, so that restarts don't put a comparison off. Any node may also want one, but waits longer each time: a client can cause
  * signs of damage at will, and must not keep all nodes hashing. Owned by the raft loop.
  */
 public final class ComparisonSchedule {
@@ -22,6 +25,8 @@ public final class ComparisonSchedule {
     private final long intervalMillis;
     private final LongSupplier lastCompared;
     private final Supplier<CompletableFuture<?>> start;
+    private final Note compared;
+    private final LongSupplier wallClockMillis;
     private long seenIndex = -1;
     private long dueMillis;
 
@@ -39,10 +44,17 @@ public final class ComparisonSchedule {
      * Creates the schedule of one node.
      *
      * @param intervalMillis 0 for no comparisons
-     * @param lastCompared the index as of which this node last hashed its content; 0 for never
+     * @param lastCompared the index as of which this node last hashed its content; 0 if it has not since it started
      * @param start proposes a comparison; its future completes on the raft loop
      */
-    public ComparisonSchedule(long intervalMillis, LongSupplier lastCompared, Supplier<CompletableFuture<?>> start) {
+    public ComparisonSchedule(
+            long intervalMillis,
+            StateRecord record,
+            LongSupplier wallClockMillis,
+            LongSupplier lastCompared,
+            Supplier<CompletableFuture<?>> start) {
+        this.compared = record.compared;
+        this.wallClockMillis = wallClockMillis;
         this.intervalMillis = intervalMillis;
         this.lastCompared = lastCompared;
         this.start = start;
@@ -56,7 +68,11 @@ public final class ComparisonSchedule {
     public void tick(long nowMillis, boolean leads, boolean wanted) {
         if (lastCompared.getAsLong() != seenIndex) {
             seenIndex = lastCompared.getAsLong();
-            dueMillis = nowMillis + intervalMillis;
+            if (intervalMillis > 0 && (seenIndex > 0 || compared.get().isEmpty())) {
+                compared.set(Optional.of(
+                        Instant.ofEpochMilli(wallClockMillis.getAsLong()).toString()));
+            }
+            dueMillis = nowMillis + (seenIndex > 0 ? intervalMillis : restOfSavedInterval());
             ended(nowMillis);
         }
         boolean isAllowed = wanted && !underWay && nowMillis >= allowedMillis;
@@ -70,6 +86,17 @@ public final class ComparisonSchedule {
                 ended(nowMillis);
                 return null;
             });
+        }
+    }
+
+    /** A time that is unreadable or in the future proves no recent comparison. */
+    private long restOfSavedInterval() {
+        try {
+            long passed = wallClockMillis.getAsLong()
+                    - Instant.parse(compared.get().orElse("")).toEpochMilli();
+            return passed < 0 ? 0 : Math.max(0, intervalMillis - passed);
+        } catch (DateTimeParseException e) {
+            return 0;
         }
     }
 

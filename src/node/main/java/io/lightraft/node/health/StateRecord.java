@@ -25,6 +25,9 @@ public final class StateRecord {
     final Note dispute;
     final Note damage;
 
+    /** When the content was last hashed for a comparison, or else first used. */
+    final Note compared;
+
     /** How often the state was replaced since the start. Guarded by this. */
     private int generation;
 
@@ -33,6 +36,7 @@ public final class StateRecord {
         copy = new Note(directory, SnapshotFiles.UNCONFIRMED);
         dispute = new Note(directory, SnapshotFiles.DISPUTED);
         damage = new Note(directory, SnapshotFiles.DAMAGED);
+        compared = new Note(directory, SnapshotFiles.COMPARED);
     }
 
     public static StateRecord in(SnapshotFiles files) {

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  *   admission              the log index below which this node may not vote, see ClusterBootstrap
  *   attempt, given-up, machine    entries that this node could not apply, see node.poison.AttemptFiles
  *   unconfirmed, disputed, damaged, replaced.sqlite    doubts about the state, see node.health.StateRecord
+ *   compared               when the content was last compared, see node.health.ComparisonSchedule
  * </pre>
  */
 public final class SnapshotFiles implements SnapshotStore {
@@ -41,11 +42,12 @@ public final class SnapshotFiles implements SnapshotStore {
     public static final String UNCONFIRMED = "unconfirmed";
     public static final String DISPUTED = "disputed";
     public static final String DAMAGED = "damaged";
+    public static final String COMPARED = "compared";
     public static final String REPLACED = "replaced.sqlite";
 
     /** The files that are kept at startup. All others are snapshots. */
-    private static final Set<String> KEPT =
-            Set.of(MARKER, MIN_INDEX_TO_VOTE, ATTEMPT, GIVEN_UP, MACHINE, UNCONFIRMED, DISPUTED, DAMAGED, REPLACED);
+    private static final Set<String> KEPT = Set.of(
+            MARKER, MIN_INDEX_TO_VOTE, ATTEMPT, GIVEN_UP, MACHINE, UNCONFIRMED, DISPUTED, DAMAGED, COMPARED, REPLACED);
 
     private static final String UNFINISHED = ".part";
     private static final String FORMAT = "1";

@@ -12,13 +12,16 @@ class ComparisonScheduleTests {
     private static final long HOUR = 3_600_000;
 
     private final List<CompletableFuture<Void>> started = new ArrayList<>();
+    private final StateRecord record = StateRecord.inMemory();
+    private long wallMillis = 1000 * HOUR;
     private long lastCompared;
 
     private ComparisonSchedule schedule(long intervalMillis) {
-        ComparisonSchedule schedule = new ComparisonSchedule(intervalMillis, () -> lastCompared, () -> {
-            started.add(new CompletableFuture<>());
-            return started.get(started.size() - 1);
-        });
+        ComparisonSchedule schedule =
+                new ComparisonSchedule(intervalMillis, record, () -> wallMillis, () -> lastCompared, () -> {
+                    started.add(new CompletableFuture<>());
+                    return started.get(started.size() - 1);
+                });
         schedule.tick(0, false, false);
         return schedule;
     }
@@ -89,6 +92,44 @@ class ComparisonScheduleTests {
     @Test
     void aHealedFollowerStartsOneAtOnce() {
         schedule(HOUR).tick(1, false, true);
+        assertThat(started).hasSize(1);
+    }
+
+    private ComparisonSchedule restartAfter(long millis) {
+        wallMillis += millis;
+        lastCompared = 0;
+        return schedule(24 * HOUR);
+    }
+
+    @Test
+    void restartsDoNotPutAComparisonOff() {
+        schedule(24 * HOUR);
+        restartAfter(10 * HOUR);
+        ComparisonSchedule schedule = restartAfter(10 * HOUR);
+        schedule.tick(4 * HOUR - 1, true, false);
+        assertThat(started).isEmpty();
+        schedule.tick(4 * HOUR, true, false);
+        assertThat(started).hasSize(1);
+    }
+
+    @Test
+    void anOverdueComparisonRunsAtEachStartUntilOneHasFinished() {
+        schedule(24 * HOUR);
+        restartAfter(25 * HOUR).tick(1, true, false);
+        ComparisonSchedule schedule = restartAfter(1);
+        schedule.tick(1, true, false);
+        assertThat(started).hasSize(2);
+
+        lastCompared = 7;
+        schedule.tick(2, true, false);
+        restartAfter(HOUR).tick(1, true, false);
+        assertThat(started).hasSize(2);
+    }
+
+    @Test
+    void aClockThatWasAheadDoesNotPutAComparisonOff() {
+        schedule(24 * HOUR);
+        restartAfter(-100 * HOUR).tick(1, true, false);
         assertThat(started).hasSize(1);
     }
 }
