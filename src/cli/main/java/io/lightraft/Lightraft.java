@@ -78,9 +78,17 @@ public final class Lightraft {
         Security.setProperty("networkaddress.cache.negative.ttl", "1");
         Launcher launcher = new Launcher(System.err);
         StopSignals.exitCleanly();
-        Runtime.getRuntime().addShutdownHook(new Thread(launcher::stop, "shutdown"));
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(launcher), "shutdown"));
         if (!launcher.start(args, SETTINGS)) {
             System.exit(1);
+        }
+    }
+
+    private static void stop(Launcher launcher) {
+        launcher.stop();
+        if (launcher.hasLeftWritesUnsaved()) {
+            System.err.println("stopped, but the backup lacks acknowledged writes: keep this node's data");
+            Runtime.getRuntime().halt(1); // the only way for a shutdown hook to change the exit code
         }
     }
 }

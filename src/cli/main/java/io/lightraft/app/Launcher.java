@@ -10,6 +10,7 @@ import io.lightraft.app.start.ServiceLinks;
 import io.lightraft.app.start.StartOptions;
 import io.lightraft.app.start.StartupFailure;
 import io.lightraft.app.start.ThisMachine;
+import io.lightraft.backup.save.ContinuousBackup;
 import io.lightraft.common.DaemonThreads;
 import io.lightraft.common.HowTo;
 import io.lightraft.common.NodeId;
@@ -28,6 +29,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,6 +51,7 @@ public final class Launcher {
     private final PrintStream errors;
 
     private final Queue<Node> running = new ConcurrentLinkedQueue<>();
+    private final Queue<ContinuousBackup> stoppedBackups = new ConcurrentLinkedQueue<>();
     private final CountDownLatch stopped = new CountDownLatch(1);
     private volatile boolean stopping;
     private volatile @Nullable ConfigurableApplicationContext process;
@@ -154,6 +157,7 @@ public final class Launcher {
         stopping = true;
         List<Thread> closers = new ArrayList<>();
         for (Node node = running.poll(); node != null; node = running.poll()) {
+            Stream.ofNullable(node.bean(ContinuousBackup.class)).forEach(stoppedBackups::add);
             closers.add(closer(node));
         }
         closers.forEach(Thread::start);
@@ -163,6 +167,11 @@ public final class Launcher {
         if (settings != null) {
             settings.close();
         }
+    }
+
+    /** Whether {@link #stop} has left acknowledged writes out of the continuous backup. */
+    public boolean hasLeftWritesUnsaved() {
+        return !stoppedBackups.stream().allMatch(ContinuousBackup::hasFinished);
     }
 
     /** A node that is still busy at the limit loses no more than in a crash: nothing that was acknowledged. */

@@ -29,8 +29,8 @@ public final class StopSchedule {
         STATEMENTS(GRACE),
         /** The replica learns the outcome of its writes. */
         WRITES(GRACE),
-        /** The rest of the log is saved. */
-        BACKUP(GRACE),
+        /** The rest of the log is saved. The disks may be discarded after the stop, so this gets all the time left. */
+        BACKUP(LIMIT),
         /** Outlasts the statements, so that one that is stopped still gets its answer. */
         ANSWERS(GRACE.plus(RESERVE));
 

@@ -9,6 +9,7 @@ import io.lightraft.common.Disks;
 import io.lightraft.common.NodeId;
 import io.lightraft.common.RepeatedTask;
 import io.lightraft.node.Replica;
+import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.PeerCalls;
 import io.lightraft.node.api.ReplicaStatus;
@@ -21,9 +22,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -45,6 +46,7 @@ public final class ContinuousBackup implements AutoCloseable {
 
     private static final Logger logger = LoggerFactory.getLogger(ContinuousBackup.class);
     private static final long POLL_MILLIS = 1000;
+    private static final long RETRY_MILLIS = 500;
     private static final Duration PEER_TIMEOUT = Duration.ofSeconds(2);
 
     /** With less free disk space than this, unsaved log entries are no longer kept for the backup. */
@@ -93,6 +95,8 @@ public final class ContinuousBackup implements AutoCloseable {
 
     /** Set when this node is stopping and will save the rest of the log, even if another node leads by then. */
     private volatile boolean savesLast;
+
+    private volatile boolean finished;
 
     /** The node whose log and database are saved. */
     public record Node(
@@ -157,15 +161,6 @@ public final class ContinuousBackup implements AutoCloseable {
         replica.maintenance().keepUnsaved(0);
         RepeatedTask.start(saving, this::saveIfLeading, 0, POLL_MILLIS);
         RepeatedTask.start(reporting, this::reportToAll, 0, POLL_MILLIS);
-    }
-
-    /** Runs a step and logs any failure, because nobody checks the result. */
-    private static void runLoggingFailure(Runnable step) {
-        try {
-            step.run();
-        } catch (RuntimeException | Error e) {
-            logger.error("unexpected backup failure; continuing", e);
-        }
     }
 
     private void saveIfLeading() {
@@ -314,35 +309,60 @@ public final class ContinuousBackup implements AutoCloseable {
     }
 
     /**
-     * Saves the rest of the log when the node stops, waiting no longer than the timeout. A former leader does this even
+     * Saves the rest of the log when the node stops, and keeps trying until the timeout. A former leader does this even
      * if another node leads by now, because that node may be stopping too. Saving entries twice is harmless.
      */
     public void finish(Duration timeout) {
         NodeId leaderId = replica.status().leaderId();
         boolean isLeftToOthers = leaderId != null && !leaderId.equals(nodeId) && !savesLast;
-        if (isLeftToOthers || LineageTable.isIncomplete(state.lineage()) || isAllSaved()) {
+        if (isLeftToOthers || LineageTable.isIncomplete(state.lineage())) {
+            finished = true;
             return;
         }
-        savesLast = true;
-        leader.stop();
-        Future<?> last = saving.submit(() -> runLoggingFailure(() -> leader.save(Instant.now())));
-        try {
-            last.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-            String failure = leader.state().failure();
-            if (failure != null) {
-                logger.warn("the newest writes could not be backed up, and will be after the next start: {}", failure);
-            }
-        } catch (TimeoutException | ExecutionException e) {
-            logger.warn(
-                    "the newest writes could not be backed up to {} in time, and will be after the next start", place);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Optional<String> failure = saveUntil(Deadline.in(timeout));
+        failure.ifPresent(reason -> logger.error(
+                "the backup at {} lacks acknowledged writes: {}. Keep the nodes' disks; the writes are saved once the"
+                        + " cluster runs again",
+                place,
+                reason));
+        finished = failure.isEmpty();
     }
 
-    private boolean isAllSaved() {
+    /** Returns why the backup is not complete at the deadline. */
+    private Optional<String> saveUntil(Deadline deadline) {
+        Optional<String> failure = Optional.empty();
+        while (!isAllRestorable()) {
+            savesLast = true;
+            leader.stop();
+            try {
+                failure = saving.submit(() -> leader.saveLast(Instant.now()))
+                        .get(deadline.remaining().toMillis(), TimeUnit.MILLISECONDS);
+                if (failure.isEmpty() || deadline.remaining().toMillis() <= RETRY_MILLIS) {
+                    return failure;
+                }
+                Thread.sleep(RETRY_MILLIS);
+            } catch (TimeoutException e) {
+                return failure.or(() -> Optional.of("saving them takes longer than a stop may"));
+            } catch (ExecutionException e) {
+                return Optional.of(String.valueOf(e.getCause()));
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return Optional.of("the stop was interrupted");
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean isAllRestorable() {
         BackupStatus known = status();
-        return known != null && known.savedIndex() >= replica.appliedIndex();
+        return known != null
+                && known.savedIndex() >= replica.appliedIndex()
+                && (known.copy() != null || known.unsavedSeconds() == 0);
+    }
+
+    /** Whether {@link #finish} has saved all writes, or has left them to a leader that goes on. Thread-safe. */
+    public boolean hasFinished() {
+        return finished;
     }
 
     /** Stops the backup. Call this before the log is closed. */

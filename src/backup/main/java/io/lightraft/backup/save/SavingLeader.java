@@ -22,6 +22,7 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -236,6 +237,29 @@ final class SavingLeader {
             boolean isSoon = options.interval().compareTo(MAX_RETRY_PAUSE) < 0;
             untilSave = new Pause(now, isSoon ? options.interval() : MAX_RETRY_PAUSE);
             state = state.withFailure(reason);
+        }
+    }
+
+    /** Saves all applied entries, and returns why a restore would still lack some of them. */
+    Optional<String> saveLast(Instant now) {
+        save(now);
+        State saved = state();
+        Progress progress = saved.progress();
+        if (saved.failure() != null) {
+            return Optional.of(saved.failure());
+        } else if (progress == null || saved.withoutCopySince() == null) {
+            return Optional.empty(); // without progress, another node has saved more than this one has applied
+        }
+        try {
+            // A node may have stored a copy that it has not reported yet.
+            return Archive.read(place)
+                            .branch(progress.branch().folder())
+                            .copies()
+                            .isEmpty()
+                    ? Optional.of("it has no copy of the database yet")
+                    : Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
         }
     }
 

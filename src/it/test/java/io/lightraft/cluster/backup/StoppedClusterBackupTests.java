@@ -3,6 +3,7 @@ package io.lightraft.cluster.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.lightraft.app.Launcher;
 import io.lightraft.backup.archive.BackupOrigin;
 import io.lightraft.backup.restore.Restore;
 import io.lightraft.backup.restore.RestoreProgress;
@@ -99,5 +100,39 @@ class StoppedClusterBackupTests {
         cluster.close();
 
         assertThat(restoredIds()).isEqualTo("1,2");
+    }
+
+    @Test
+    void aStopKeepsTryingWhileTheLocationIsAway() throws Exception {
+        int leader = cluster.awaitLeader();
+        Launcher launcher = cluster.launcher(leader);
+        Path away = Files.move(backup, directory.resolve("away"));
+        cluster.http(leader).run("INSERT INTO t VALUES(1)");
+
+        CompletableFuture<Void> stop = CompletableFuture.runAsync(launcher::stop);
+        await().atMost(LocalCluster.TIMEOUT)
+                .until(() -> cluster.http((leader + 1) % ClusterFiles.NODES)
+                        .get("/admin/backup")
+                        .json()
+                        .path("failure")
+                        .isString());
+        Files.move(away, backup);
+        stop.join();
+
+        assertThat(launcher.hasLeftWritesUnsaved()).isFalse();
+        assertThat(restoredIds()).isEqualTo("1");
+    }
+
+    @Test
+    void aStopThatCannotSaveTheLastWriteFails() throws Exception {
+        int leader = cluster.awaitLeader();
+        Launcher launcher = cluster.launcher(leader);
+        Path away = Files.move(backup, directory.resolve("away"));
+        cluster.http(leader).run("INSERT INTO t VALUES(1)");
+
+        cluster.stop(leader);
+
+        assertThat(launcher.hasLeftWritesUnsaved()).isTrue();
+        Files.move(away, backup);
     }
 }
