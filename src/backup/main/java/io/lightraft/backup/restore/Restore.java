@@ -28,7 +28,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +61,10 @@ public final class Restore {
     private final RestoreProgress progress;
     private final List<String> remarks = new ArrayList<>();
     private final Set<String> releases = new HashSet<>();
+    private OnDifference onDifference = OnDifference.ACCEPT;
+
+    /** The index up to which the last replay gave what the cluster had; 0 if it had no copy to start from. */
+    private long soundIndex;
 
     /**
      * Prepares a restore from a place.
@@ -87,14 +90,9 @@ public final class Restore {
      */
     public RestoredState run(@Nullable String branchId, Target target, Path file, OnDifference onDifference)
             throws IOException {
+        this.onDifference = onDifference;
         Replayed replayed = replay(branchId, target, file);
-        Optional<String> difference = replayed.verdict.difference();
-        if (difference.isPresent() && onDifference == OnDifference.FAIL) {
-            throw new IOException("the restore doesn't give what the cluster had. " + difference.get() + " "
-                    + remarks.stream().map(remark -> remark + " ").collect(Collectors.joining())
-                    + "Restore an earlier state with --index, or take this one with --accept-differences");
-        }
-        difference.ifPresent(remarks::add);
+        replayed.verdict.difference().ifPresent(difference -> remarks.add(difference.text()));
         replayed.verdict.unchecked().ifPresent(remarks::add);
         return replayed.state.withRemarks(remarks);
     }
@@ -102,7 +100,31 @@ public final class Restore {
     private Replayed replay(@Nullable String branchId, Target target, Path file) throws IOException {
         BranchChoice choice = BranchChoice.of(place, Archive.read(place), branchId, here.cluster(), target);
         remarks.addAll(choice.remarks());
-        List<CopyName> copies = startingPoints(choice.branch(), target);
+        return replay(choice.branch(), target, file);
+    }
+
+    /**
+     * Restores the latest state between two indexes that a restore accepts, if there is one.
+     *
+     * @param file a scratch file, which is deleted
+     */
+    Optional<RestoredState> latestBetween(Branch branch, long first, long last, Path file) throws IOException {
+        onDifference = OnDifference.FAIL;
+        for (long index = last; index >= first; index = Math.min(index - 1, soundIndex)) {
+            soundIndex = 0;
+            try {
+                return Optional.of(replay(branch, Target.index(index), file).state);
+            } catch (IOException e) {
+                PlaceException.throwIfTemporary(e);
+            } finally {
+                DatabaseCopies.delete(file);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Replayed replay(Branch branch, Target target, Path file) throws IOException {
+        List<CopyName> copies = startingPoints(branch, target);
         String failures = "";
         for (CopyName name : copies) {
             Copy copy;
@@ -117,8 +139,8 @@ public final class Restore {
             if (!failures.isEmpty()) {
                 remarks.add(failures + ". An earlier database copy was used instead.");
             }
-            noteRefuted(choice.branch(), copies, name);
-            return apply(new Start(choice.branch(), name), copy, target, file);
+            noteRefuted(branch, copies, name);
+            return apply(new Start(branch, name), copy, target, file);
         }
         throw new IOException(failures);
     }
@@ -198,6 +220,7 @@ public final class Restore {
                 History history = new History(place, branch, copy)) {
             long last = Math.min(target.index(), branch.lastContiguousIndex(copy.index() + 1));
             long reached = copy.index();
+            soundIndex = reached;
             long clockMillis = start.copy().clockMillis();
             OutcomeCheck outcomes = new OutcomeCheck(state);
             boolean isBeyond = false;
@@ -213,6 +236,8 @@ public final class Restore {
                     batch.forEach(entry -> outcomes.applied(entry, piece));
                     long index = batch.get(batch.size() - 1).index();
                     progress.at(RestoreProgress.LOG, index - copy.index(), last - copy.index());
+                    soundIndex = index;
+                    judge(outcomes.verdict());
                 });
                 reached += wanted.size();
                 clockMillis = wanted.stream().mapToLong(Piece::clockMillis).reduce(clockMillis, Math::max);
@@ -236,8 +261,24 @@ public final class Restore {
         }
     }
 
-    private static void apply(List<Entry> entries, DetachedState state, Consumer<List<CommittedEntry>> applied)
-            throws IOException {
+    /** Fails at once, as a later error may only be a consequence of the difference. */
+    private void judge(OutcomeCheck.Verdict verdict) throws IOException {
+        Optional<OutcomeCheck.Difference> difference = verdict.difference();
+        if (difference.isPresent() && onDifference == OnDifference.FAIL) {
+            soundIndex = difference.get().index() - 1;
+            throw new IOException("the restore doesn't give what the cluster had. "
+                    + difference.get().text() + " "
+                    + remarks.stream().map(remark -> remark + " ").collect(Collectors.joining())
+                    + "Restore the state before it with --index " + soundIndex
+                    + ", or go on with --accept-differences");
+        }
+    }
+
+    private interface BatchListener {
+        void accept(List<CommittedEntry> applied) throws IOException;
+    }
+
+    private static void apply(List<Entry> entries, DetachedState state, BatchListener applied) throws IOException {
         for (int next = 0; next < entries.size(); ) {
             List<CommittedEntry> batch = new ArrayList<>();
             long bytes = 0;

@@ -13,6 +13,7 @@ import io.lightraft.sql.apply.DetachedState;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -85,17 +86,19 @@ public record RestoreTrial(Place place, BackupOrigin here, RestoreProgress progr
         }
     }
 
-    private static void requireNone(Optional<String> difference, CopyName start) throws IOException {
+    private static void requireNone(Optional<OutcomeCheck.Difference> difference, CopyName start) throws IOException {
         if (difference.isPresent()) {
             throw new IOException("a restore from the database copy at index " + start.index()
-                    + " doesn't give what the cluster had. " + difference.get());
+                    + " doesn't give what the cluster had. " + difference.get().text());
         }
     }
 
     /** A differing row is left to the comparison of the content, which also tells whose the damage was. */
     private Rebuilt rebuild(Branch branch, CopyName from, long index) throws IOException {
         Restore.Replayed restored = new Restore(place, here, progress).run(from, branch, Target.index(index), file);
-        requireNone(restored.verdict().otherResult(), from);
+        if (restored.verdict().otherResult().isPresent()) {
+            requireNone(restored.verdict().difference(), from);
+        }
         ContentDigest content = DetachedState.contentDigest(file);
         DatabaseCopies.delete(file);
         return new Rebuilt(from, content, restored.state().remarks());
@@ -120,6 +123,30 @@ public record RestoreTrial(Place place, BackupOrigin here, RestoreProgress progr
             }
         }
         return null;
+    }
+
+    /**
+     * Returns the ranges that a restore accepts, found by replaying the log from each copy up to the next. Unlike {@link
+     * Branch#ranges}, they end before an entry that fails or has another result than in the cluster.
+     */
+    public List<Branch.Range> restorable(Branch branch) throws IOException {
+        List<Branch.Range> ranges = new ArrayList<>();
+        List<CopyName> copies = branch.copies();
+        for (int i = 0; i < copies.size(); i++) {
+            CopyName copy = copies.get(i);
+            long beforeNext = i + 1 < copies.size() ? copies.get(i + 1).index() - 1 : Long.MAX_VALUE;
+            long last = Math.min(beforeNext, branch.lastContiguousIndex(copy.index() + 1));
+            new Restore(place, here, progress)
+                    .latestBetween(branch, copy.index(), last, file)
+                    .ifPresent(state -> {
+                        boolean continues = !ranges.isEmpty()
+                                && ranges.get(ranges.size() - 1).lastIndex() + 1 == copy.index();
+                        CopyName from =
+                                continues ? ranges.remove(ranges.size() - 1).from() : copy;
+                        ranges.add(new Branch.Range(from, state.index(), state.clockMillis()));
+                    });
+        }
+        return ranges;
     }
 
     /** Stores a proof at the place, where other nodes and commands can see it. */

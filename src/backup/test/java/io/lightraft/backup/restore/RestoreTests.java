@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
@@ -359,7 +360,10 @@ class RestoreTests {
         long differing = writeWhatReplaysDifferently();
 
         assertThatThrownBy(() -> restore(Target.NEWEST))
-                .hasMessageContainingAll("Entry " + differing + " has another result", "--accept-differences");
+                .hasMessageContainingAll(
+                        "Entry " + differing + " has another result",
+                        "--index " + (differing - 1),
+                        "--accept-differences");
         assertThat(restore(Target.index(differing - 1)).remarks()).isEmpty();
     }
 
@@ -388,6 +392,33 @@ class RestoreTests {
                 .hasMessageContaining("Entry " + differing)
                 .as("the new copy is not to blame")
                 .isNotInstanceOf(RestoreTrial.RefutedException.class);
+    }
+
+    @Test
+    void aTrialListsOnlyTheStatesThatARestoreAccepts() throws Exception {
+        long differing = writeWhatReplaysDifferently();
+        long copied = cluster.write("INSERT INTO t VALUES(3, 'in the next copy')");
+        cluster.copy(cluster.save());
+        long last = cluster.write("INSERT INTO t VALUES(4, 'after it')");
+        cluster.saveLog();
+
+        List<Branch.Range> ranges = new RestoreTrial(
+                        cluster.place, BackupOrigin.here("", ""), RestoreProgress.NONE, file)
+                .restorable(Archive.read(cluster.place).branches().get(0));
+
+        assertThat(ranges).extracting(Branch.Range::lastIndex).containsExactly(differing - 1, last);
+        assertThat(ranges.get(1).from().index()).isEqualTo(copied);
+    }
+
+    @Test
+    void ofADifferingRowAndAnotherResultTheEarlierOneIsNamed() {
+        Optional<OutcomeCheck.Difference> earlier = Optional.of(new OutcomeCheck.Difference(5, "earlier"));
+        Optional<OutcomeCheck.Difference> later = Optional.of(new OutcomeCheck.Difference(6, "later"));
+
+        assertThat(new OutcomeCheck.Verdict(later, earlier, Optional.empty()).difference())
+                .isEqualTo(earlier);
+        assertThat(new OutcomeCheck.Verdict(earlier, later, Optional.empty()).difference())
+                .isEqualTo(earlier);
     }
 
     @Test

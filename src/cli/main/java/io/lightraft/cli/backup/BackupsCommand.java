@@ -84,7 +84,7 @@ public final class BackupsCommand extends ArchiveCommand {
                 out.println(" " + NO_COPY);
                 continue;
             }
-            listRanges(branch);
+            listRanges(branch.ranges(), branch);
             out.println("  " + size(branch.bytes()) + ": "
                     + count(branch.copies(), "copy", "copies") + " of the database and "
                     + count(branch.pieces(), "log file", "log files"));
@@ -95,11 +95,10 @@ public final class BackupsCommand extends ArchiveCommand {
         return ExitCode.DONE;
     }
 
-    private void listRanges(Branch branch) {
-        branch.ranges()
-                .forEach(range -> out.println("  restorable to any moment from "
-                        + time(range.from().clockMillis()) + " to " + time(range.lastMillis()) + ", index "
-                        + range.from().index() + " to " + range.lastIndex()));
+    private void listRanges(List<Branch.Range> ranges, Branch branch) {
+        ranges.forEach(range -> out.println("  restorable to any moment from "
+                + time(range.from().clockMillis()) + " to " + time(range.lastMillis()) + ", index "
+                + range.from().index() + " to " + range.lastIndex()));
         branch.gaps()
                 .forEach(gap -> out.println("  missing from the log: "
                         + (gap.first() == gap.last()
@@ -181,11 +180,11 @@ public final class BackupsCommand extends ArchiveCommand {
     private boolean check(Place place, Branch branch, Path scratch) throws IOException {
         Inspection inspection = Inspection.of(place, branch, progress());
         List<String> faults = new ArrayList<>(inspection.faults());
+        RestoreTrial trial = new RestoreTrial(place, BackupOrigin.here("", ""), progress(), scratch);
         RestoreTrial.Result proven = null;
         if (faults.isEmpty()) {
             try {
-                proven = new RestoreTrial(place, BackupOrigin.here("", ""), progress(), scratch)
-                        .run(inspection.usable());
+                proven = trial.run(inspection.usable());
             } catch (IOException e) {
                 PlaceException.throwIfTemporary(e);
                 faults.add(String.valueOf(e.getMessage()));
@@ -200,8 +199,10 @@ public final class BackupsCommand extends ArchiveCommand {
         }
         out.println("NOT GOOD: " + branch.id());
         faults.forEach(fault -> out.println("  " + fault));
-        out.println("  what can be restored:" + (inspection.usable().copies().isEmpty() ? " nothing" : ""));
-        listRanges(inspection.usable());
+        List<Branch.Range> restorable = trial.restorable(inspection.usable());
+        endLine();
+        out.println("  what can be restored:" + (restorable.isEmpty() ? " nothing" : ""));
+        listRanges(restorable, inspection.usable());
         return false;
     }
 }

@@ -76,6 +76,11 @@ public final class DetachedState implements AutoCloseable {
         return machine.damage().differing().first();
     }
 
+    /** Returns the index of that entry, or 0 if there is none. */
+    public long firstDifferingIndex() {
+        return machine.damage().differing().firstIndex();
+    }
+
     /** Applies the next entry, and reports what each of its statements did. */
     public EntryStatements.Outcome apply(CommittedEntry entry, EntryStatements.Listener listener) throws IOException {
         try {

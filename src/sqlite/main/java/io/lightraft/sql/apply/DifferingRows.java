@@ -44,6 +44,9 @@ final class DifferingRows {
     /** The beginning of the file's first line. */
     private volatile Optional<String> first;
 
+    /** The first entry that has met such a row since the database was opened; 0 if none has. */
+    private volatile long firstIndex;
+
     DifferingRows(Path database) {
         file = Path.of(database + ".differing-rows");
         dismissedFile = Path.of(file + "-dismissed");
@@ -72,6 +75,9 @@ final class DifferingRows {
     synchronized void add(List<Finding> rows) {
         String shown = shortened(rows.get(0).line());
         boolean isNews = first.isEmpty();
+        if (firstIndex == 0) {
+            firstIndex = rows.get(0).index();
+        }
         first = first.or(() -> Optional.of(shown));
         if (!keepsFile) {
             return;
@@ -91,6 +97,10 @@ final class DifferingRows {
     /** Describes the first row since the last {@link #dismiss}. */
     Optional<String> first() {
         return first;
+    }
+
+    long firstIndex() {
+        return firstIndex;
     }
 
     Optional<String> alarm() {
