@@ -115,10 +115,11 @@ case " $* " in
 *" test "* | *" verify "*) set -- -T3 "$@" ;;
 esac
 
-# Lightraft's addition: spring-boot:run would compile all tests before it starts the server.
+# Lightraft's addition: spring-boot:run would compile all tests before it starts the server, and share its classes
+# with other builds.
 case " $* " in
 *" test "* | *" package "* | *" verify "* | *" install "*) ;;
-*" spring-boot:run "*) set -- -Dmaven.test.skip "$@" ;;
+*" spring-boot:run "*) set -- -Prun -Dmaven.test.skip "$@" ;;
 esac
 
 # Lightraft's addition: an installed Maven is used where it is new enough, which is 3.6.3 for Spring Boot.

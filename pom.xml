@@ -328,6 +328,13 @@
         <test.compiler/>
       </properties>
     </profile>
+    <!-- mvnw selects it for spring-boot:run. Nodes load classes while they run, and other builds delete theirs. -->
+    <profile>
+      <id>run</id>
+      <build>
+        <directory>${root}/target/run/${project.artifactId}</directory>
+      </build>
+    </profile>
     <profile>
       <id>lint</id>
       <properties>

@@ -155,7 +155,11 @@
             <goals><goal>clean</goal></goals>
             <configuration>
               <excludeDefaultDirectories>true</excludeDefaultDirectories>
-              <filesets><fileset><directory>${jars}/lightraft</directory></fileset></filesets>
+              <filesets>
+                <fileset><directory>${jars}/lightraft</directory></fileset>
+                <!-- A running node keeps a deleted jar, but breaks on one that is overwritten. -->
+                <fileset><directory>${jars}</directory><includes><include>lightraft.jar</include></includes></fileset>
+              </filesets>
             </configuration>
           </execution>
         </executions>

@@ -104,12 +104,12 @@ class MavenWrapperTests {
     }
 
     @Test
-    void runningTheServerCompilesNoTests() throws Exception {
+    void runningTheServerCompilesNoTestsAndHasItsOwnClasses() throws Exception {
         installAll("wget", "unzip");
         pin("distributionSha256Sum", archiveZip());
 
         assertThat(run("spring-boot:run"))
-                .isEqualTo(new Outcome(0, "downloaded Maven: -Dmaven.test.skip spring-boot:run\n"));
+                .isEqualTo(new Outcome(0, "downloaded Maven: -Prun -Dmaven.test.skip spring-boot:run\n"));
         assertThat(run("package", "spring-boot:run"))
                 .isEqualTo(new Outcome(0, "downloaded Maven: package spring-boot:run\n"));
     }
