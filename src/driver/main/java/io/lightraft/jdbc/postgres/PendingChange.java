@@ -24,7 +24,7 @@ import java.util.Optional;
 /** What the actions of an ALTER TABLE have asked for. SQLite's own ALTERs do it if they can do all of it, or else one rebuild. */
 final class PendingChange {
 
-    /** @param mayNeedCopy whether a node may refuse it for these rows, or lack it before version 9 of the rules */
+    /** @param mayNeedCopy whether a node may refuse it for this table or its rows */
     private record Step(String action, boolean mayNeedCopy) {}
 
     final CreateTable before;
@@ -57,7 +57,7 @@ final class PendingChange {
         steps.add(new Step(action, false));
     }
 
-    /** Notes a change of a constraint, which a cluster can't make in place while it has the rules of an old SQLite. */
+    /** Notes a change of a constraint. If SQLite refuses to edit the definition, a rebuild makes it. */
     void constraintInPlace(String action) {
         steps.add(new Step(action, true));
     }
