@@ -57,6 +57,7 @@ public final class ClusterCommands {
      */
     public synchronized ContentHashes hashContent(Duration timeout) {
         Deadline deadline = Deadline.in(timeout);
+        awaitAdmission(timeout);
         long index = SqliteHashes.index(propose(new Command.HashContent(), deadline));
         return Reads.await(replicator.contentHashes(index, deadline.remaining()), deadline);
     }
@@ -75,7 +76,7 @@ public final class ClusterCommands {
      * @throws ReplicaException.Rejected for an unknown name or a value out of range, with a message for the user
      */
     public void changeSettings(Map<String, Long> changes, Duration timeout) {
-        checkTrusted();
+        admit(timeout);
         changes.forEach(readers.limits()::check);
         propose(new Command.ChangeSettings(changes), Deadline.in(timeout));
     }
@@ -86,7 +87,7 @@ public final class ClusterCommands {
      * @param value null removes the name
      */
     public void register(String name, @Nullable String value, Duration timeout) {
-        checkTrusted();
+        admit(timeout);
         propose(new Command.Register(name, value), Deadline.in(timeout));
     }
 
@@ -108,7 +109,7 @@ public final class ClusterCommands {
     }
 
     private List<StatementResult> send(Command head, Supplier<InputStream> file, Duration timeout) {
-        checkTrusted();
+        admit(timeout);
         try (InputStream command = new SequenceInputStream(new ByteArrayInputStream(encode(head)), file.get())) {
             return append(
                     command,
@@ -133,8 +134,30 @@ public final class ClusterCommands {
         return leader != null && status.faultOf(leader) == Fault.LOW_DISK_SPACE;
     }
 
-    /** @throws ReplicaException.Stopped when this node is in quarantine */
-    void checkTrusted() {
+    /**
+     * The gate that each request of a client passes first. Behind it the rules are {@link Rules#FLOOR} or newer.
+     *
+     * @throws ReplicaException.NoLeader if they are still older at the timeout
+     * @throws ReplicaException.Stopped when this node is in quarantine
+     */
+    void admit(Duration timeout) {
+        checkTrusted();
+        awaitAdmission(timeout);
+    }
+
+    /** Like {@link #admit}, but returns false instead of waiting. */
+    boolean admitsAtOnce() {
+        checkTrusted();
+        return replicator.admitsClients();
+    }
+
+    private void awaitAdmission(Duration timeout) {
+        if (!replicator.admitsClients()) {
+            Reads.await(replicator.awaitAdmission(timeout), Deadline.in(timeout));
+        }
+    }
+
+    private void checkTrusted() {
         String reason = replicator.quarantine();
         if (reason != null) {
             throw ReplicaException.Stopped.inQuarantine(reason);

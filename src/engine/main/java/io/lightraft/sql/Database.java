@@ -134,7 +134,7 @@ public final class Database implements SqlEngine {
     @Override
     public void run(Session session, Statement given, ReadOptions options, ResultSink sink) throws IOException {
         List<ParsedStatement> statements = ParsedStatement.parse(given);
-        commands.checkTrusted();
+        commands.admit(options.timeout());
         if (statements.isEmpty()) {
             sink.nothing();
             return;
@@ -152,8 +152,7 @@ public final class Database implements SqlEngine {
     @Override
     public boolean tryRunAtOnce(Session session, Statement statement, ReadOptions options, ResultSink sink)
             throws IOException {
-        commands.checkTrusted();
-        return quick.tryRun(session, statement, options, sink);
+        return commands.admitsAtOnce() && quick.tryRun(session, statement, options, sink);
     }
 
     private void runStatement(Session session, ParsedStatement statement, ReadOptions options, ResultSink sink)
@@ -175,7 +174,7 @@ public final class Database implements SqlEngine {
     @Override
     public void runQueued(Session session, Collection<QueuedStatement> queue, ReadOptions options, ResultSink sink)
             throws IOException {
-        commands.checkTrusted();
+        commands.admit(options.timeout());
         StatementPlan plan = StatementPlan.ofQueue(queue, statement -> statement.within(readers.limits()));
         RequestKey key = session.keyFor(plan.statements().get(0));
         if (key == null) {
@@ -196,7 +195,7 @@ public final class Database implements SqlEngine {
 
     @Override
     public void query(Session session, ParsedRequest request, ReadOptions options, ResultSink sink) throws IOException {
-        List<List<ParsedStatement>> strings = admit(request);
+        List<List<ParsedStatement>> strings = admit(request, options);
         if (!strings.isEmpty()) {
             runPlan(session, StatementPlan.ofQuery(strings), options, sink);
         }
@@ -222,7 +221,7 @@ public final class Database implements SqlEngine {
             throw new ReplicaException.Rejected("this user may only read. Nothing was done.");
         }
         ReadOptions reading = new ReadOptions(ReadLevel.LINEARIZABLE, null, options.timeout(), options.endsWork());
-        List<List<ParsedStatement>> strings = admit(request);
+        List<List<ParsedStatement>> strings = admit(request, reading);
         if (strings.isEmpty()) {
             return Outcome.DONE;
         }
@@ -256,17 +255,17 @@ public final class Database implements SqlEngine {
 
     @Override
     public Description describe(Session session, ParsedStatement statement, ReadOptions options) throws IOException {
-        commands.checkTrusted();
+        commands.admit(options.timeout());
         ParsedStatement checked = checks.checked(reads.call(session, options), statement.within(readers.limits()));
         return descriptions.of(session, checked, options);
     }
 
-    private List<List<ParsedStatement>> admit(ParsedRequest request) {
+    private List<List<ParsedStatement>> admit(ParsedRequest request, ReadOptions options) {
+        commands.admit(options.timeout());
         List<List<ParsedStatement>> strings = new ArrayList<>();
         for (List<ParsedStatement> string : request.strings()) {
             strings.add(admitted(string));
         }
-        commands.checkTrusted();
         return strings;
     }
 

@@ -131,7 +131,7 @@ final class FeedReads implements FeedDatabase {
 
     @Override
     public void awaitCurrent(Duration timeout) {
-        commands.checkTrusted();
+        commands.admit(timeout);
         Reads.await(replicator.readIndex(timeout), Deadline.in(timeout));
     }
 
@@ -165,7 +165,7 @@ final class FeedReads implements FeedDatabase {
     }
 
     private <T> T run(RequestContext call, Query<T> query) throws IOException {
-        commands.checkTrusted();
+        commands.admit(call.deadline().remaining());
         return readers.read(call, reader -> {
             try {
                 return query.run(reader.connection);

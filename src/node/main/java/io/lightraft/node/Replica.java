@@ -336,8 +336,22 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
     }
 
     @Override
+    public boolean admitsClients() {
+        return core.gate.isOpen();
+    }
+
+    @Override
+    public CompletableFuture<Boolean> awaitAdmission(Duration timeout) {
+        return loop.ask("await admission", future -> {
+            if (!core.refuses(future)) {
+                core.gate.await(future, core.deadline(timeout));
+            }
+        });
+    }
+
+    @Override
     public boolean isReadyLeader() {
-        return leadership().isLeader() && (holdsLease() || Replicator.super.isReadyLeader());
+        return leadership().isLeader() && admitsClients() && (holdsLease() || Replicator.super.isReadyLeader());
     }
 
     @Override

@@ -98,6 +98,7 @@ public final class ReplicaCore<R> {
     private final Readiness readiness;
     final ClockSkewDetector clocks;
     private final RulesUpgrade upgrade;
+    final RulesGate gate;
     private final ComparisonSchedule comparisons;
     final LeaderFailover failover;
     private final ReadyDispatcher output;
@@ -150,7 +151,8 @@ public final class ReplicaCore<R> {
         this.clocks = new ClockSkewDetector(raft, contacts, effects);
         this.health = new NodeHealth(raft, config, quarantine::reason, contacts, clocks, effects);
         this.starvation = new Starvation(config, effects);
-        this.view = new StatusView(config, raft, members, removed, contacts, bootstrap::situation, health::standstill);
+        this.view = new StatusView(
+                config, raft, members, removed, contacts, rules, bootstrap::situation, health::standstill);
         this.leases = new ReadLeases(
                 raft, leaseSettings, incarnation, hasAlwaysBeenAlone(config, applied), this::sendIfKnown);
         this.caughtUp =
@@ -185,6 +187,7 @@ public final class ReplicaCore<R> {
                 new CommandAppender(raft, health, clocks::clusterMillis, random),
                 view::whyNoAnswer);
         this.upgrade = new RulesUpgrade(rules, config.upgrades(), raft, contacts, divergence, this::proposeOwn);
+        this.gate = new RulesGate(rules, applied.index(), view::whyNoAnswer);
         this.comparisons = new ComparisonSchedule(
                 config.verifyIntervalMillis(),
                 quarantine.record(),
@@ -354,6 +357,7 @@ public final class ReplicaCore<R> {
         }
         arrivals.deliverIfIdle();
         noteLeader();
+        gate.update(raft.appliedIndex(), nowMillis);
         transfer.proceed(nowMillis);
         healing.replaceStateIfReady();
         boolean isBatchDue = tick || proposals.hasBatch();
@@ -400,6 +404,7 @@ public final class ReplicaCore<R> {
     void stop(String reason) {
         proposals.stop(reason);
         reads.stop(reason);
+        gate.stop(reason);
         divergence.stop(reason);
         membership.stop(reason);
         transfer.stop(reason);
@@ -418,7 +423,7 @@ public final class ReplicaCore<R> {
 
     ReplicaStatus status() {
         return view.status(
-                isReady() && !health.mustNotServe(),
+                isReady() && gate.isOpen() && !health.mustNotServe(),
                 health.impediment(),
                 clocks.differences(),
                 health.condition(),
@@ -468,6 +473,9 @@ public final class ReplicaCore<R> {
             upgrade.raiseIfAllKnow();
         } else if (raft.role() == Role.LEADER) {
             upgrade.askOnceCaughtUp();
+        }
+        if (isEvery(COMPARE_INTERVAL_MILLIS) && isReady()) {
+            upgrade.raiseToFloor();
         }
         if (isEvery(COMPARE_INTERVAL_MILLIS)) {
             divergence.announceDamage(raft.appliedIndex());

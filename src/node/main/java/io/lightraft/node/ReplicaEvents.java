@@ -1,5 +1,6 @@
 package io.lightraft.node;
 
+import io.lightraft.node.api.state.RulesVersions;
 import io.lightraft.node.api.state.StateDamage;
 import io.lightraft.node.health.DiskSpace;
 import io.lightraft.node.health.MathFingerprints;
@@ -17,7 +18,7 @@ final class ReplicaEvents implements FrameHandler, LogListener, Snapshots.Listen
 
     private final EventLoop loop;
     private final ReplicaCore<?> core;
-    private final int newestRules;
+    private final RulesVersions rules;
     private final String mathFingerprint;
     private final MathFingerprints peerFingerprints;
     private final LongSupplier appliedIndex;
@@ -44,7 +45,7 @@ final class ReplicaEvents implements FrameHandler, LogListener, Snapshots.Listen
             Consumer<Throwable> fail) {
         this.loop = loop;
         this.core = core;
-        this.newestRules = parts.stateMachine().rules().newest();
+        this.rules = parts.stateMachine().rules();
         this.mathFingerprint = parts.stateMachine().mathFingerprint();
         peerFingerprints = new MathFingerprints(mathFingerprint, parts.quarantine(), core.health.howTo());
         this.appliedIndex = appliedIndex;
@@ -96,7 +97,12 @@ final class ReplicaEvents implements FrameHandler, LogListener, Snapshots.Listen
 
     @Override
     public int newestRules() {
-        return newestRules;
+        return rules.newest();
+    }
+
+    @Override
+    public int leastRules() {
+        return rules.floor();
     }
 
     @Override

@@ -5,16 +5,19 @@ import io.lightraft.node.api.state.RulesVersions;
 import io.lightraft.node.health.DivergenceDetector;
 import io.lightraft.node.health.PeerContacts;
 import io.lightraft.raft.Raft;
+import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * On the leader, puts a newer version of the rules in force once all members know it. A new cluster starts with the
  * newest version that all its nodes know, since they may run different releases. It sends the same command when the
- * members' engines change, so that the state can be prepared for them. Owned by the raft loop.
+ * members' engines change, so that the state can be prepared for them. Rules below the floor are raised at once, by any
+ * node. Owned by the raft loop.
  */
 final class RulesUpgrade {
 
@@ -58,7 +61,7 @@ final class RulesUpgrade {
         boolean isNew = rules.isNew().getAsBoolean();
         told = support(inForce, /* isComplete= */ known > 0);
         boolean isAllowed = policy.allows(told);
-        if (underWay) {
+        if (underWay || (rules.areBelowFloor() && !isNew)) {
             return;
         }
         boolean raises = isNew || (known > inForce && isAllowed);
@@ -70,7 +73,35 @@ final class RulesUpgrade {
         if (raises && known > inForce) {
             log.info("All nodes are upgraded; activating version {} of the replication rules (docs/formats.md)", known);
         }
-        int version = isNew ? knownToAllThatReported() : raises ? known : inForce;
+        int version = raises ? known : inForce;
+        propose(isNew ? Math.max(rules.floor(), knownToAllThatReported()) : version, engines);
+    }
+
+    /**
+     * Proposes the floor if the rules are older. It waits neither for the policy nor for absent members, because nobody is
+     * served until then. A follower does this too, as a leader of the previous release may be waiting for its policy.
+     * Call it regularly once this node has caught up.
+     */
+    void raiseToFloor() {
+        if (!underWay && rules.areBelowFloor() && majorityKnowsFloor()) {
+            log.info(
+                    "The data has version {} of the replication rules; activating version {} (docs/formats.md)",
+                    rules.inForce().getAsInt(),
+                    rules.floor());
+            propose(rules.floor(), divergence.engines(id -> false));
+        }
+    }
+
+    /** A member that doesn't know the floor stops at its entry, so the others must be able to continue without it. */
+    private boolean majorityKnowsFloor() {
+        Collection<Long> voters = raft.confState().voters();
+        long knowing = voters.stream()
+                .filter(id -> id == raft.id() || contacts.newestRules(id) >= rules.floor())
+                .count();
+        return knowing > voters.size() / 2;
+    }
+
+    private void propose(int version, @Nullable String engines) {
         underWay = true;
         propose.apply(rules.raise().command(version, engines == null ? "" : engines))
                 .whenComplete((result, failure) -> underWay = false);

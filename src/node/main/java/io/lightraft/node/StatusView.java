@@ -6,15 +6,19 @@ import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaConfig;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.api.ReplicaStatus.MemberStatus;
+import io.lightraft.node.api.state.RulesVersions;
 import io.lightraft.node.health.PeerContacts;
 import io.lightraft.node.membership.Members;
 import io.lightraft.node.membership.RemovedNodes;
+import io.lightraft.node.transport.peer.PeerRefusedException;
 import io.lightraft.raft.Raft;
 import io.lightraft.raft.api.ConfState;
 import io.lightraft.raft.api.PeerStatus;
 import io.lightraft.raft.api.Role;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +33,7 @@ record StatusView(
         Members known,
         RemovedNodes removedNodes,
         PeerContacts contacts,
+        RulesVersions rules,
         Supplier<@Nullable String> situation,
         Supplier<@Nullable String> standstill) {
 
@@ -41,6 +46,7 @@ record StatusView(
         List<MemberStatus> members =
                 known.in(raft.confState()).stream().map(this::member).toList();
         @Nullable String waitsFor = situation.get();
+        String tooOld = describeTooOldMembers();
         boolean removed = removedNodes.isRemoved();
         return new ReplicaStatus(
                 config.nodeId(),
@@ -56,9 +62,10 @@ record StatusView(
                 raft.firstIndex() - 1,
                 ready && !removed && waitsFor == null,
                 null,
-                waitsFor != null
-                        ? waitsFor
-                        : removed ? removed(config) : impediment != null ? impediment : whyNoLeader(),
+                Stream.of(tooOld, waitsFor, removed ? removed(config) : null, impediment, whyNoLeader())
+                        .filter(Objects::nonNull)
+                        .findFirst()
+                        .orElse(null),
                 clocks,
                 counts,
                 members,
@@ -67,6 +74,10 @@ record StatusView(
 
     /** Explains why a request got no answer. Usually it says how many voters this node can reach, itself included. */
     String whyNoAnswer() {
+        String tooOld = describeTooOldMembers();
+        if (tooOld != null) {
+            return tooOld;
+        }
         @Nullable String waitsFor = situation.get();
         @Nullable String whyNotApplying = standstill.get();
         if (waitsFor != null || whyNotApplying != null) {
@@ -89,6 +100,15 @@ record StatusView(
         @Nullable String sought = describeAddressMismatch();
         return what + reachable + " of " + voters + " voters reachable" + without(blank)
                 + (sought == null ? "" : "; " + sought);
+    }
+
+    /** Names a connected peer that this node refuses for its release, and the step to take. Null if a leader is known anyway. */
+    private @Nullable String describeTooOldMembers() {
+        return contacts.connectedBelow(rules.floor()).stream()
+                .filter(peer -> raft.leaderId() == 0)
+                .map(peer -> PeerRefusedException.tooOld(peer, rules.floor()).reason())
+                .findFirst()
+                .orElse(null);
     }
 
     private @Nullable String whyNoLeader() {

@@ -7,6 +7,7 @@ import io.lightraft.node.api.LeaseMode;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaConfig;
+import io.lightraft.node.api.UpgradePolicy;
 import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.node.api.state.LeaseSettings;
 import io.lightraft.node.api.state.RulesVersions;
@@ -71,14 +72,17 @@ final class ThreadedCluster implements AutoCloseable {
         final List<String> state = Collections.synchronizedList(new ArrayList<>());
         final Replica<Long> replica;
         private final int newestRules;
+        private final int floor;
 
         /** The version of the rules in force. Other threads read it. */
         volatile int rules = 1;
 
-        Node(int index, DurableLog log, int newestRules) {
+        Node(int index, DurableLog log, int newestRules, int floor, UpgradePolicy policy) {
+            this.floor = floor;
             this.index = index;
             this.newestRules = newestRules;
-            ReplicaConfig config = ReplicaConfig.of(NodeId.of(index), members, 50, 500, 20_000);
+            ReplicaConfig usual = ReplicaConfig.of(NodeId.of(index), members, 50, 500, 20_000);
+            ReplicaConfig config = usual.with(policy, usual.verifyIntervalMillis(), usual.howTo());
             replica = new Replica<>(
                     config,
                     UUID.randomUUID(),
@@ -115,6 +119,7 @@ final class ThreadedCluster implements AutoCloseable {
         public RulesVersions rules() {
             return new RulesVersions(
                     newestRules,
+                    floor,
                     () -> rules,
                     (version, engines) -> (RAISE + version).getBytes(StandardCharsets.UTF_8),
                     () -> false,
@@ -162,9 +167,14 @@ final class ThreadedCluster implements AutoCloseable {
      * @param newestRules the newest version of the rules that the node's release knows
      */
     Node start(int index, int newestRules) {
+        return start(index, newestRules, 1, UpgradePolicy.AT_ONCE);
+    }
+
+    /** @param floor the oldest version of the rules under which the node's release serves */
+    Node start(int index, int newestRules, int floor, UpgradePolicy policy) {
         LogIdentity identity = new LogIdentity("threaded", Integer.toString(index));
         DurableLog log = DurableLog.open(directory.resolve("log-" + index), identity, options);
-        Node node = new Node(index, Begun.log(log), newestRules);
+        Node node = new Node(index, Begun.log(log), newestRules, floor, policy);
         node.replica.start();
         join(node);
         return node;

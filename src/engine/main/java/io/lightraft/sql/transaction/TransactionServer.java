@@ -329,7 +329,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         if (request.sequence() != 1) {
             return TransactionReply.of(Status.NOT_KNOWN, TransactionReply.FORGOTTEN);
         }
-        if (!replicator.leadership().isLeader()) {
+        if (!replicator.leadership().isLeader() || !replicator.admitsClients()) {
             return TransactionReply.of(Status.NOT_LEADER, "");
         }
         if (!isAdmitted(request)) {

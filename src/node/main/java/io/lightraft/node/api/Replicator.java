@@ -82,6 +82,19 @@ public interface Replicator<R> {
         return LeaseReport.NONE;
     }
 
+    /**
+     * Whether this node has applied rules that it serves clients under. That is not so in a new cluster, or on data of an
+     * earlier release, until their rules are raised. Any thread may call it, and it never blocks.
+     */
+    default boolean admitsClients() {
+        return true;
+    }
+
+    /** Completes as soon as this node {@link #admitsClients}. Fails with {@link ReplicaException.NoLeader} at the timeout. */
+    default CompletableFuture<Boolean> awaitAdmission(Duration timeout) {
+        return CompletableFuture.completedFuture(true);
+    }
+
     /** Whether this node leads and has no reason to doubt it. One that was paused may have been deposed meanwhile. */
     default boolean isReadyLeader() {
         ReplicaStatus status = status();

@@ -4,6 +4,7 @@ import io.lightraft.node.transport.frame.Frame;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +60,7 @@ public final class PeerContacts {
     /**
      * Records what a peer said when it opened a stream.
      *
-     * @param version the newest version of the rules that its release knows; 0 if that release does not report one
+     * @param version the newest version of the rules that its release knows
      */
     public void opened(long peer, int version) {
         newestRules.put(peer, version);
@@ -68,6 +69,14 @@ public final class PeerContacts {
     /** Returns the newest version of the rules that a peer knows, or 0 if it has not reported one. */
     public int newestRules(long peer) {
         return newestRules.getOrDefault(peer, 0);
+    }
+
+    /** Returns the running peers whose release doesn't know this version of the rules. */
+    public List<Long> connectedBelow(int version) {
+        return newestRules.keySet().stream()
+                .filter(peer -> newestRules(peer) < version && isConnected(peer))
+                .sorted()
+                .toList();
     }
 
     public void heardOfLeader(long nowMillis) {

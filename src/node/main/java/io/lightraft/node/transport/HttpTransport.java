@@ -28,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import okhttp3.ConnectionPool;
@@ -59,6 +60,7 @@ public final class HttpTransport implements Transport {
     private final OkHttpClient streams;
     private final PeerCallClient calls;
     private final InboundStreams inbound;
+    private final Map<Long, Integer> peerRules = new ConcurrentHashMap<>();
     private final OtherClusters otherClusters = new OtherClusters(System::nanoTime);
     private final AtomicLong epochs = new AtomicLong(TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis()));
     private final Object lifecycle = new Object();
@@ -265,6 +267,20 @@ public final class HttpTransport implements Transport {
 
     /** Checks that a request is from a peer and for this node, and returns the link to that peer. */
     PeerLink check(String clusterName, long from, long to, String lineage) throws PeerRefusedException {
+        PeerLink link = checkIdentity(clusterName, from, to, lineage);
+        checkRelease(from);
+        return link;
+    }
+
+    /** Only a stream names its sender's rules, so other requests are judged by its last one. */
+    private void checkRelease(long peer) throws PeerRefusedException {
+        FrameHandler current = handler;
+        if (current != null && peerRules.getOrDefault(peer, Integer.MAX_VALUE) < current.leastRules()) {
+            throw PeerRefusedException.tooOld(peer, current.leastRules());
+        }
+    }
+
+    private PeerLink checkIdentity(String clusterName, long from, long to, String lineage) throws PeerRefusedException {
         if (closed) {
             throw new PeerRefusedException(503, "the node is stopping");
         }
@@ -317,12 +333,14 @@ public final class HttpTransport implements Transport {
         if (closed || current == null) {
             throw new PeerRefusedException(503, closed ? "the node is stopping" : "the node is starting");
         }
-        PeerLink link = check(head.clusterName(), head.from(), head.to(), lineage);
+        PeerLink link = checkIdentity(head.clusterName(), head.from(), head.to(), lineage);
+        peerRules.put(head.from(), head.newestRules());
+        current.opened(head.from(), head.newestRules());
+        checkRelease(head.from());
         InboundStream stream = new InboundStream(head, lineage, link, current, config.selfId());
         inbound.open(stream);
         link.inboundOpened(head.lane());
         calls.closeIdle();
-        current.opened(head.from(), head.newestRules());
         current.mathFingerprintReceived(head.from(), head.mathFingerprint());
         log.debug(
                 "Accepting a stream from node {} ({}), version {}",

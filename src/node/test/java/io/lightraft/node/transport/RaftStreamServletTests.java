@@ -1,6 +1,7 @@
 package io.lightraft.node.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.lightraft.LongRunning;
@@ -85,6 +86,24 @@ class RaftStreamServletTests {
     void refusesAStreamOfAnotherCluster() throws IOException {
         StreamHead head = new StreamHead("öther", 1, 2, Lane.BULK, 1, RUN_1, "1.0", 1, "");
         assertThat(refusal(head, 409)).contains("belongs to the cluster 'test', but the sender");
+    }
+
+    @Test
+    void refusesAllRequestsOfAReleaseBelowTheFloorUntilItIsUpgraded() throws Exception {
+        node.leastRules = 10;
+
+        assertThat(refusal(headWithRules(9), 409)).contains("node 0 runs a release from before rules 10", "upgrade");
+        assertThatThrownBy(() -> node.transport.check(TestNode.CLUSTER, 1, 2, node.lineage))
+                .hasMessageContaining("before rules 10");
+
+        try (RawStream stream = RawStream.open(node.port(), headWithRules(10))) {
+            assertThat(stream.status()).isEqualTo(100);
+        }
+        assertThat(node.transport.check(TestNode.CLUSTER, 1, 2, node.lineage)).isNotNull();
+    }
+
+    private static StreamHead headWithRules(int newest) {
+        return new StreamHead(TestNode.CLUSTER, 1, 2, Lane.CONTROL, newest, RUN_1, "1.0", newest, "");
     }
 
     @Test

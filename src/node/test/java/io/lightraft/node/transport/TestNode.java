@@ -32,6 +32,7 @@ public final class TestNode implements AutoCloseable, FrameHandler, SnapshotRece
     final List<String> events = new CopyOnWriteArrayList<>();
 
     volatile long appliedIndex;
+    volatile int leastRules = 1;
 
     /** How many more times the node runs out of memory when it is told that a peer is gone. */
     volatile int shortOfMemory;
@@ -124,6 +125,11 @@ public final class TestNode implements AutoCloseable, FrameHandler, SnapshotRece
     void die() {
         transport.close();
         listener.close();
+    }
+
+    @Override
+    public int leastRules() {
+        return leastRules;
     }
 
     @Override

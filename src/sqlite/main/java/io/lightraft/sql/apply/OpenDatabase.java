@@ -124,8 +124,8 @@ final class OpenDatabase {
         keys = new IdempotencyStore(writer);
         state = InternalTables.readState(writer.jdbc());
         skips = new HashSet<>(writer.jdbc().queryForList("SELECT entry_index FROM _lightraft_skips", Long.class));
-        lineage = LineageTable.latest(writer.jdbc());
         rulesVersion = InternalTables.version(writer.jdbc());
+        lineage = LineageTable.latest(writer.jdbc());
         readRegistry();
         readSchemaAnew();
     }
@@ -197,6 +197,8 @@ final class OpenDatabase {
     void committed(AppliedState newState) {
         state = newState;
         if (LineageTable.isIncomplete(lineage)) {
+            // The rules come first: a complete lineage tells other threads that they are the cluster's.
+            rulesVersion = InternalTables.version(writer.jdbc());
             lineage = LineageTable.latest(writer.jdbc());
         }
     }

@@ -156,6 +156,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     public RulesVersions rules() {
         return new RulesVersions(
                 Rules.NEWEST.version(),
+                Rules.FLOOR.version(),
                 database::rulesVersion,
                 (version, engines) -> CommandCodec.encode(new Command.RaiseRules(version, engines)),
                 () -> LineageTable.isIncomplete(database.lineage()),

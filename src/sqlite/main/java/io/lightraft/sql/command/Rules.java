@@ -15,7 +15,10 @@ public record Rules(int version) {
      */
     public static final Rules NEWEST = new Rules(11);
 
-    /** The rules of a new cluster's commands that come before the first {@link Command.RaiseRules}. */
+    /** The oldest rules under which a node serves clients. Only the code that applies entries knows older ones. */
+    public static final Rules FLOOR = new Rules(10);
+
+    /** The rules of the commands that earlier releases have logged before a cluster's first {@link Command.RaiseRules}. */
     public static final Rules UNTIL_NAMED = new Rules(5);
 
     private boolean areAtLeast(int wanted) {

@@ -13,6 +13,7 @@ import java.util.function.Predicate;
  * <p>Versions are counted from 1.
  *
  * @param newest the newest version that this release knows; it also knows all older ones
+ * @param floor the oldest version under which this release serves clients. A peer must know it, too
  * @param inForce the version after the last entry that was applied here. Thread-safe
  * @param raise builds the command that switches to a version. The command does nothing if that version or a newer one
  *     is in force, except as the first command of a new cluster, which then starts with that version
@@ -22,7 +23,12 @@ import java.util.function.Predicate;
  *     force prepares it. Thread-safe
  */
 public record RulesVersions(
-        int newest, IntSupplier inForce, Raise raise, BooleanSupplier isNew, Predicate<String> isPreparedFor) {
+        int newest,
+        int floor,
+        IntSupplier inForce,
+        Raise raise,
+        BooleanSupplier isNew,
+        Predicate<String> isPreparedFor) {
 
     public interface Raise {
         /** Builds the command, given the members' distinct {@linkplain StateHashes#engine engines}, or "" if unknown. */
@@ -31,5 +37,9 @@ public record RulesVersions(
 
     /** The versions of a state machine whose rules have never changed. */
     public static final RulesVersions FIRST =
-            new RulesVersions(1, () -> 1, (version, engines) -> new byte[0], () -> false, engines -> true);
+            new RulesVersions(1, 1, () -> 1, (version, engines) -> new byte[0], () -> false, engines -> true);
+
+    public boolean areBelowFloor() {
+        return inForce.getAsInt() < floor;
+    }
 }

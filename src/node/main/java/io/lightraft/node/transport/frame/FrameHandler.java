@@ -24,15 +24,19 @@ public interface FrameHandler {
     void presumedDead(long peer);
 
     /**
-     * A peer opened a stream to this node (called for each lane).
+     * A peer has asked to open a stream to this node (called for each lane).
      *
-     * @param newestRules the newest version of the rules that the peer knows; 0 for a release that doesn't send it, and
-     *     knows only version 1
+     * @param newestRules the newest version of the rules that the peer knows. Below {@link #leastRules} it is refused
      */
     default void opened(long peer, int newestRules) {}
 
     /** The newest version of the rules that this node knows, for its peers. */
     default int newestRules() {
+        return 1;
+    }
+
+    /** The version of the rules that a peer must know. */
+    default int leastRules() {
         return 1;
     }
 
@@ -44,7 +48,7 @@ public interface FrameHandler {
     /**
      * Receives a peer's {@link #mathFingerprint() fingerprint} when it opens a stream; called after {@link #opened}.
      *
-     * @param fingerprint empty for a release that doesn't send one
+     * @param fingerprint empty if the peer has none
      */
     default void mathFingerprintReceived(long peer, String fingerprint) {}
 

@@ -49,6 +49,15 @@ public final class PeerRefusedException extends Exception {
                 appliedIndex);
     }
 
+    /** Refuses a node whose release doesn't know the oldest rules under which this one serves. */
+    public static PeerRefusedException tooOld(long id, int floor) {
+        return new PeerRefusedException(
+                409,
+                "node " + NodeId.ofRaftId(id) + " runs a release from before rules " + floor
+                        + ", which can't run beside this one. Stop all nodes, upgrade them all, and start them again:"
+                        + " docs/formats.md#upgrading-a-cluster");
+    }
+
     /** Refuses a stream that was delayed on its way, while its sender has opened another. */
     public static PeerRefusedException staleStream() {
         return new PeerRefusedException(409, "this stream was replaced by a newer one from the same node", true, 0);

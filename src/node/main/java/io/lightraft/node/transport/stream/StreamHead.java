@@ -90,7 +90,7 @@ public record StreamHead(
                     Long.parseLong(required(header, EPOCH)),
                     UUID.fromString(required(header, INCARNATION)),
                     decode(required(header, SOFTWARE)),
-                    header.apply(NEWEST_RULES) == null ? 0 : Integer.parseInt(required(header, NEWEST_RULES)),
+                    header.apply(NEWEST_RULES) == null ? 1 : Integer.parseInt(required(header, NEWEST_RULES)),
                     fingerprint(header.apply(MATH_FINGERPRINT)));
         } catch (IllegalArgumentException e) {
             throw malformed("a number, UUID or encoded name");
