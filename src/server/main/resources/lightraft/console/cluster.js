@@ -113,9 +113,9 @@ export default function cluster(root) {
         row('Log', node.behind ? `${plural(node.behind, 'entry', 'entries')} behind` : 'up to date', `Applied up to entry ${count(report.lastApplied)}`),
         row('Writes', report.writesPerSecond == null ? '–' : `${count(report.writesPerSecond)}/s`
           + (report.slowestWritesMillis ? `, p99 ${duration(report.slowestWritesMillis)}` : ''), 'Writes of the clients connected to this node'),
-        report.readLease && row('Reads', reads(report.readLease), 'Whether it holds a read lease, and how many of its linearizable reads since it started asked no other node'),
-        row('Database', bytes(report.databaseBytes - (report.walBytes ?? 0)), `The Raft log uses another ${bytes(report.logBytes)}`),
-        row('WAL', report.walBytes == null ? '–' : bytes(report.walBytes), 'The write-ahead log: recent writes, on their way into the database file'),
+        row('Reads', reads(report.readLease), 'Whether it holds a read lease, and how many of its linearizable reads since it started asked no other node'),
+        row('Database', bytes(report.databaseBytes - report.walBytes), `The Raft log uses another ${bytes(report.logBytes)}`),
+        row('WAL', bytes(report.walBytes), 'The write-ahead log: recent writes, on their way into the database file'),
         row('Disk', h('span.meter', null, meter(report), `${bytes(report.diskFreeBytes)} free`)),
         report.commit && row('Commit', report.commit.slice(0, 8), `Lightraft ${report.version}, SQLite ${report.sqlite}`),
         report.certificateDaysLeft != null && row('Certificate', `${plural(report.certificateDaysLeft, 'day')} left`)) : h('p.muted', null,

@@ -6,7 +6,7 @@ import java.util.Set;
 /**
  * The hash of all content, with the hashes of its parts, which tell where two states differ.
  *
- * @param parts empty if the hash has none, or comes from an older release
+ * @param parts empty if the hash has none
  */
 public record ContentDigest(String hash, List<Part> parts) {
 

@@ -1,6 +1,5 @@
 package io.lightraft.node;
 
-import io.lightraft.node.poison.PoisonEntry;
 import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.raft.api.Message;
 import io.lightraft.raft.api.SnapshotMetadata;
@@ -47,8 +46,7 @@ final class FrameDispatcher<R> {
         } else if (frame instanceof Frame.Trusted choice) {
             core.divergence.received(choice);
         } else if (frame instanceof Frame.StateWanted wanted) {
-            core.healing.requested(
-                    from, wanted.leastIndex(), core.contacts.newestRules(from) >= PoisonEntry.KNOWN_SINCE);
+            core.healing.requested(from, wanted.leastIndex());
         } else if (frame instanceof Frame.EntryFate fate) {
             core.runaway.received(from, fate);
         } else if (frame instanceof Frame.Presence presence) {

@@ -202,7 +202,7 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
     public CompletableFuture<Void> trust(NodeId chosen, long comparedIndex) {
         return loop.ask("trust", done -> {
             try {
-                core.divergence.trust(chosen.raftId(), comparedIndex, core.contacts::newestRules);
+                core.divergence.trust(chosen.raftId(), comparedIndex);
                 done.complete(null);
             } catch (ReplicaException.Rejected refusal) {
                 done.completeExceptionally(refusal);

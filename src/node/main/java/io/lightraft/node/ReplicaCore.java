@@ -148,13 +148,12 @@ public final class ReplicaCore<R> {
                 new ClusterBootstrap(raft, config, incarnation, log.initialHardState(), leastIndexToVote, effects);
         this.blankNodes = new BlankNodeAdmission(raft, effects, this::isReady);
         this.removed = new RemovedNodes(raft, bootstrap::leastIndexToVote, effects);
-        this.clocks = new ClockSkewDetector(raft, contacts, effects);
+        this.clocks = new ClockSkewDetector(raft, effects);
         this.health = new NodeHealth(raft, config, quarantine::reason, contacts, clocks, effects);
         this.starvation = new Starvation(config, effects);
         this.view = new StatusView(
                 config, raft, members, removed, contacts, rules, bootstrap::situation, health::standstill);
-        this.leases = new ReadLeases(
-                raft, leaseSettings, incarnation, hasAlwaysBeenAlone(config, applied), this::sendIfKnown);
+        this.leases = new ReadLeases(raft, leaseSettings, incarnation, hasAlwaysBeenAlone(config, applied), effects);
         this.caughtUp =
                 new CaughtUpMembers(raft, contacts::isConnected, health::faultOf, config.electionTimeoutTicks());
         this.membership = new MembershipChanges(raft, members, caughtUp, this::isReady, leases::letRunOut);
@@ -218,12 +217,6 @@ public final class ReplicaCore<R> {
     private static boolean hasAlwaysBeenAlone(ReplicaConfig config, StateMachine.AppliedPosition applied) {
         boolean isBlank = applied.index() == 0;
         return config.members().size() == 1 && (isBlank || config.isStandalone());
-    }
-
-    private void sendIfKnown(long peer, Frame ofLease) {
-        if (contacts.newestRules(peer) >= ReadLeases.KNOWN_SINCE) {
-            effects.send(peer, ofLease);
-        }
     }
 
     private CompletableFuture<R> proposeOwn(byte[] command) {

@@ -43,11 +43,15 @@ class DiskStallTests {
         Node stalled = cluster.leader();
         cluster.run(TIMEOUT);
         stalled.diskHangs = true;
+        long committed = stalled.status().commitIndex();
         cluster.follower().propose("a", 1000);
-        int ticks = 0;
+        for (int tick = 0; tick < TIMEOUT && stalled.status().commitIndex() == committed; tick++) {
+            cluster.run(1);
+        }
+        int ticks = 0; // the stall counts from when the others have stored the entry
         while (stalled.status().role() == NodeRole.LEADER) {
             cluster.run(1);
-            assertThat(++ticks).isLessThan(SimulatedCluster.ELECTION_TIMEOUT_TICKS + 10);
+            assertThat(++ticks).isLessThan(SimulatedCluster.ELECTION_TIMEOUT_TICKS + 3);
         }
         cluster.run(12);
         assertThat(cluster.nodes.values().stream().filter(node -> node.status().role() == NodeRole.LEADER))

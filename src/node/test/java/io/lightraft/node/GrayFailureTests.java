@@ -9,7 +9,6 @@ import io.lightraft.node.api.Fault;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.WriteLock;
-import io.lightraft.node.health.NodeHealth;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -327,27 +326,9 @@ class GrayFailureTests {
         });
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"HUNG_LOG", "SLOW_LOG", "LOST_LARGE_PACKETS"})
-    void aLeaderHandsOverToNodesOfAReleaseThatReportsNoProgress(Failure failure) {
-        forEachSeed(5, world -> {
-            world.announceRules(NodeHealth.REPORTS_SINCE - 1);
-            load(world, 2);
-            SimulationNode victim = leader(world);
-
-            failure.inject(world, victim);
-            load(world, failure.seconds);
-
-            assertWritesAreFast(world, victim);
-            assertThat(leader(world)).isNotSameAs(victim);
-            assertThat(leader(world).status().condition().peerFaults()).isEmpty();
-        });
-    }
-
     private static void forEachSeed(int seeds, Consumer<Simulation> script) {
         for (long seed : Seeds.upTo(seeds)) {
             Simulation.scripted(seed, world -> {
-                world.announceRules(NodeHealth.REPORTS_SINCE);
                 world.runFor(8 * SECOND);
                 load(world, 1);
                 world.runFor(world.random.nextInt(SECOND));

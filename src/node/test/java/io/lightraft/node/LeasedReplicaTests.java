@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.lightraft.node.ThreadedCluster.Node;
 import io.lightraft.node.api.ReplicaException;
-import io.lightraft.node.lease.ReadLeases;
 import io.lightraft.node.storage.DurableLogOptions;
 import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.raft.api.Message;
@@ -31,7 +30,7 @@ class LeasedReplicaTests {
 
     @BeforeEach
     void start(@TempDir Path directory) {
-        cluster = new ThreadedCluster(3, directory, DurableLogOptions.DEFAULTS, ReadLeases.KNOWN_SINCE);
+        cluster = new ThreadedCluster(3, directory, DurableLogOptions.DEFAULTS, ThreadedCluster.WITH_LEASES);
     }
 
     @AfterEach
@@ -118,7 +117,7 @@ class LeasedReplicaTests {
             cluster.stop(leader);
             cluster.leader();
             boolean isReported = waits.stream().anyMatch(millis -> millis > 0);
-            cluster.start(leader.index, ReadLeases.KNOWN_SINCE);
+            cluster.start(leader.index, ThreadedCluster.WITH_LEASES);
             return isReported;
         });
     }

@@ -13,7 +13,6 @@ import io.lightraft.node.api.state.StateHashes;
 import io.lightraft.node.api.state.StateMachine;
 import io.lightraft.node.health.Quarantine;
 import io.lightraft.node.lease.ClockReading;
-import io.lightraft.node.lease.ReadLeases;
 import io.lightraft.node.proposal.AppliedEntry;
 import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.raft.api.ConfState;
@@ -244,11 +243,7 @@ public final class SimulatedCluster {
                     () -> readClocks().wallMillis());
             core.now(clock());
             up = true;
-            others().forEach(other -> {
-                core.connected(other.member.raftId());
-                core.contacts.opened(
-                        other.member.raftId(), leases.equals(LeaseSettings.NEVER) ? 1 : ReadLeases.KNOWN_SINCE);
-            });
+            others().forEach(other -> core.connected(other.member.raftId()));
         }
 
         @Override

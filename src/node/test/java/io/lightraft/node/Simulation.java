@@ -4,7 +4,6 @@ import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaConfig;
-import io.lightraft.node.poison.PoisonEntry;
 import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.raft.api.ConfState;
 import io.lightraft.raft.api.Entry;
@@ -326,10 +325,6 @@ public final class Simulation {
             if (other.id != id && other.isUp() && self.isUp()) {
                 other.post(() -> other.core().connected(id));
                 self.post(() -> self.core().connected(other.id));
-                if (poison.isThere()) {
-                    other.post(() -> other.core().contacts.opened(id, PoisonEntry.KNOWN_SINCE));
-                    self.post(() -> self.core().contacts.opened(other.id, PoisonEntry.KNOWN_SINCE));
-                }
             }
         }
     }

@@ -2,7 +2,6 @@ package io.lightraft.node;
 
 import io.lightraft.node.api.LeaseMode;
 import io.lightraft.node.api.state.LeaseSettings;
-import io.lightraft.node.lease.ReadLeases;
 import io.lightraft.node.read.LeasedReads;
 import java.util.HashMap;
 import java.util.Map;
@@ -47,13 +46,6 @@ final class SimulationLeases {
     /** Draws the speed of a machine's clock: 10 % slow, right, or 10 % fast. */
     double drawClockRate() {
         return areOn ? 0.9 + 0.1 * random.nextInt(3) : 1;
-    }
-
-    /** Tells a node that has just started that the others know leases. */
-    void started(SimulationNode node, Simulation world) {
-        if (areOn) {
-            world.nodes().forEach(peer -> node.core().contacts.opened(peer.id, ReadLeases.KNOWN_SINCE));
-        }
     }
 
     void afterStep(Simulation world) {

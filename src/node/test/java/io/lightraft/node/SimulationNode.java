@@ -151,7 +151,6 @@ final class SimulationNode implements Effects, LogListener, FrameHandler {
                 this,
                 this::roleChanged,
                 () -> readClocks().wallMillis());
-        world.leases.started(this, world);
         apply = new ApplyWorker<>(
                 state,
                 applied.index(),

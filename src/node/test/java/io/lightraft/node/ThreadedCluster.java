@@ -13,7 +13,6 @@ import io.lightraft.node.api.state.LeaseSettings;
 import io.lightraft.node.api.state.RulesVersions;
 import io.lightraft.node.api.state.StateMachine;
 import io.lightraft.node.health.Quarantine;
-import io.lightraft.node.lease.ReadLeases;
 import io.lightraft.node.snapshot.NoSnapshots;
 import io.lightraft.node.storage.DurableLog;
 import io.lightraft.node.storage.DurableLogOptions;
@@ -44,6 +43,9 @@ final class ThreadedCluster implements AutoCloseable {
 
     /** The prefix of a command that puts newer rules in force. */
     static final String RAISE = "rules ";
+
+    /** A node uses read leases if it knows this version of the rules. */
+    static final int WITH_LEASES = 8;
 
     private final Path directory;
     private final DurableLogOptions options;
@@ -128,7 +130,7 @@ final class ThreadedCluster implements AutoCloseable {
 
         @Override
         public LeaseSettings readLeases() {
-            return newestRules >= ReadLeases.KNOWN_SINCE ? LeaseSettings.of(() -> LeaseMode.ALL) : LeaseSettings.NEVER;
+            return newestRules >= WITH_LEASES ? LeaseSettings.of(() -> LeaseMode.ALL) : LeaseSettings.NEVER;
         }
 
         private void raise(int version) {

@@ -121,11 +121,7 @@ final class ClusterJoin {
                 return Outcome.ALREADY_LISTED;
             }
             ObjectNode request = JsonMapper.shared().valueToTree(NodeAddresses.of(self));
-            if (readReplica) {
-                request.put("staysLearner", true);
-            } else {
-                request.remove("staysLearner"); // older releases refuse the field
-            }
+            request.put("staysLearner", readReplica);
             send(other, "POST", "/admin/members", JsonMapper.shared().writeValueAsBytes(request));
             log.info("this node has joined the cluster");
             return Outcome.JOINED;

@@ -22,7 +22,6 @@ import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Kind;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.AbstractList;
@@ -312,22 +311,13 @@ class TransactionServerTests {
     }
 
     @Test
-    void aCommitThatIsUnderWayIsRecognizedByEveryRelease() throws IOException {
+    void aCommitThatIsUnderWayIsRecognizedWhateverItsMessage() throws IOException {
         TransactionCodec codec = new TransactionCodec();
-        byte[] sent =
-                codec.encode(TransactionReply.of(Status.UNKNOWN, "any wording").whileCommitting());
-        String json = new String(sent, StandardCharsets.UTF_8);
-        String phrase = "it is still being committed";
+        TransactionReply unknown = TransactionReply.of(Status.UNKNOWN, "any wording");
 
-        assertThat(json).as("older releases match the message").contains(phrase).contains(",\"committing\":true");
-        for (String reply : List.of(json.replace(phrase, "reworded"), json.replace(",\"committing\":true", ""))) {
-            assertThat(codec.reply(reply.getBytes(StandardCharsets.UTF_8)).committing())
-                    .as(reply)
-                    .isTrue();
-        }
-        assertThat(codec.reply(codec.encode(TransactionReply.of(Status.UNKNOWN, phrase)))
-                        .committing())
-                .isFalse();
+        assertThat(codec.reply(codec.encode(unknown.whileCommitting())).committing())
+                .isTrue();
+        assertThat(codec.reply(codec.encode(unknown)).committing()).isFalse();
     }
 
     @Test

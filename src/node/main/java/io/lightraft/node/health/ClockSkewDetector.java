@@ -47,7 +47,6 @@ public final class ClockSkewDetector {
     }
 
     private final Raft raft;
-    private final PeerContacts contacts;
     private final FrameSender sender;
     private final Map<Long, Reading> peers = new TreeMap<>();
 
@@ -63,9 +62,8 @@ public final class ClockSkewDetector {
     private long lastEntryMillis;
     private String logged = "";
 
-    public ClockSkewDetector(Raft raft, PeerContacts contacts, FrameSender sender) {
+    public ClockSkewDetector(Raft raft, FrameSender sender) {
         this.raft = raft;
-        this.contacts = contacts;
         this.sender = sender;
     }
 
@@ -90,7 +88,7 @@ public final class ClockSkewDetector {
             peers.keySet().retainAll(others);
         }
         for (long peer : others) {
-            if (contacts.newestRules(peer) > 0 && told.add(peer)) {
+            if (told.add(peer)) {
                 sender.send(peer, new Frame.Clock(nowMillis + ownMillis));
             }
         }

@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
-import java.util.function.LongToIntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -45,9 +44,6 @@ import org.jspecify.annotations.Nullable;
  * {@link ComparisonSchedule}. Owned by the raft loop; has no clock.
  */
 public final class DivergenceDetector {
-
-    /** The first version of the rules whose releases know {@link Frame.Trusted}. */
-    private static final int TRUST_KNOWN_SINCE = 7;
 
     private static final int MAX_NAMED_PARTS = 10;
 
@@ -167,10 +163,9 @@ public final class DivergenceDetector {
     /**
      * Has every node rebuilt whose content at an index differs from that of the node which an operator has chosen.
      *
-     * @param newestRules the newest version of the rules that a peer knows; 0 if it has not said so
      * @throws ReplicaException.Rejected if the others could not be rebuilt from that node
      */
-    public void trust(long chosen, long index, LongToIntFunction newestRules) {
+    public void trust(long chosen, long index) {
         String node = "node " + NodeId.ofRaftId(chosen);
         Comparison comparison = comparisons.get(new Subject(true, index));
         Frame.Hash report = comparison == null ? null : comparison.reportOf(chosen);
@@ -188,10 +183,6 @@ public final class DivergenceDetector {
                         .equals(report.hash())) {
             throw new ReplicaException.Rejected(
                     node + " is damaged, or differs from a majority of independent nodes. It can't be trusted.");
-        } else if (comparison.nodesWith(any -> true).stream()
-                .anyMatch(id -> id != self && newestRules.applyAsInt(id) < TRUST_KNOWN_SINCE)) {
-            throw new ReplicaException.Rejected(
-                    "a node runs an older release. Nothing was done; upgrade all nodes, then retry.");
         }
         Frame.Trusted choice = new Frame.Trusted(index, report.hash(), report.dropped());
         broadcast.accept(choice);

@@ -4,7 +4,6 @@ import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.node.transport.frame.FrameSender;
 import io.lightraft.raft.Raft;
 import io.lightraft.raft.api.Message;
-import io.lightraft.raft.api.Role;
 import io.lightraft.raft.api.SnapshotMetadata;
 import java.util.HashSet;
 import java.util.Set;
@@ -137,14 +136,9 @@ public final class Healing {
         return quarantine.get() != null || wanted.get() != null;
     }
 
-    /**
-     * Handles a peer's request for a copy of this node's state, as of {@code leastIndex} or later.
-     *
-     * @param fromAnybody whether the peer's release accepts a copy from a follower, too
-     */
-    public void requested(long peer, long leastIndex, boolean fromAnybody) {
-        boolean mayBeAsked = raft.role() == Role.LEADER || fromAnybody;
-        if (mayBeAsked && quarantine.get() == null && raft.appliedIndex() >= leastIndex) {
+    /** Handles a peer's request for a copy of this node's state, as of {@code leastIndex} or later. */
+    public void requested(long peer, long leastIndex) {
+        if (quarantine.get() == null && raft.appliedIndex() >= leastIndex) {
             effects.copyState(peer, raft.term(), leastIndex);
         }
     }

@@ -52,9 +52,6 @@ public final class NodeHealth {
         }
     }
 
-    /** The first version of the rules whose releases know {@link Frame.Progress}. */
-    public static final int REPORTS_SINCE = 7;
-
     private static final Logger log = LoggerFactory.getLogger(NodeHealth.class);
 
     /** The election timeouts between two attempts to transfer the leadership. An attempt takes up to one. */
@@ -67,7 +64,6 @@ public final class NodeHealth {
     private final ReplicaConfig config;
     private final Patience patience;
     private final Supplier<@Nullable String> quarantine;
-    private final PeerContacts contacts;
     private final ClockSkewDetector clocks;
     private final Effects effects;
     private final PeerProgress peers;
@@ -113,7 +109,6 @@ public final class NodeHealth {
         this.raft = raft;
         this.config = config;
         this.quarantine = quarantine;
-        this.contacts = contacts;
         this.clocks = clocks;
         this.effects = effects;
         patience = Patience.of(config);
@@ -234,11 +229,8 @@ public final class NodeHealth {
     }
 
     private void report() {
-
         for (long peer : raft.otherMembers()) {
-            if (contacts.newestRules(peer) >= REPORTS_SINCE) {
-                effects.send(peer, progress.report(peer, verdict.fault(), proposals.arrivedUpTo(peer, raft.term())));
-            }
+            effects.send(peer, progress.report(peer, verdict.fault(), proposals.arrivedUpTo(peer, raft.term())));
         }
     }
 
@@ -279,7 +271,7 @@ public final class NodeHealth {
         return faults;
     }
 
-    /** Tries the successors in turn, as one of an older release may refuse without having reported a fault. */
+    /** Tries the successors in turn, as one may refuse before it has reported its fault. */
     private void transfer() {
         long successor =
                 verdict.successors().get(transfers % verdict.successors().size());

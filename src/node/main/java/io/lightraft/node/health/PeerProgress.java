@@ -14,7 +14,7 @@ import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What the other nodes have recently reported of their progress. Older releases report nothing. */
+/** What the other nodes have recently reported of their progress. */
 final class PeerProgress {
 
     private static final Logger log = LoggerFactory.getLogger(NodeHealth.class);

@@ -20,9 +20,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReadLeases {
 
-    /** The first version of the rules whose releases know the frames of leases. */
-    public static final int KNOWN_SINCE = 8;
-
     /** How long after its last read a follower renews its lease. Then writers no longer pay for it. */
     private static final int RENEW_AFTER_READ_MILLIS = 2_000;
 

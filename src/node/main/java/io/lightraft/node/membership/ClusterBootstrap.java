@@ -27,9 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Beginning.</b> All nodes write the same first snapshot, of index {@value #FIRST_INDEX}, which has the nodes of
  * {@code lightraft.toml} as voters. They do so when all of them are reachable and none has more data than that, never
- * after a timeout: an emptied disk looks like a new one, and a missing node may have the only data that is left. A node
- * of the previous release begins as soon as a majority is reachable. But it gets no further with nodes of this release,
- * as these don't vote until they have begun, too.
+ * after a timeout: an emptied disk looks like a new one, and a missing node may have the only data that is left.
  *
  * <p><b>Admission.</b> Node N has lost its disk; the leader L leads term T:
  *

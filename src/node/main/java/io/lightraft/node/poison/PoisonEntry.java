@@ -53,9 +53,6 @@ public final class PoisonEntry {
         default void giveUp(long index, String reason, boolean ordered) {}
     }
 
-    /** The first version of the rules whose releases know {@link Frame.EntryFate}. */
-    public static final int KNOWN_SINCE = 4;
-
     private static final Logger log = LoggerFactory.getLogger(PoisonEntry.class);
     private static final int REPORT_INTERVAL_MILLIS = 1_000;
     private static final int RETRY_MILLIS = 1_000;
@@ -70,7 +67,6 @@ public final class PoisonEntry {
     private static final int PATIENT_ELECTION_TIMEOUTS = 3;
 
     private final Raft raft;
-    private final PeerContacts contacts;
     private final FateReports reports;
     private final StandstillNotice notice;
     private final Supplier<@Nullable String> quarantine;
@@ -114,7 +110,6 @@ public final class PoisonEntry {
             int tickMillis,
             int electionTimeoutTicks) {
         this.raft = raft;
-        this.contacts = contacts;
         reports = new FateReports(contacts, tickMillis);
         notice = new StandstillNotice(health);
         this.quarantine = quarantine;
@@ -136,9 +131,7 @@ public final class PoisonEntry {
     /** Called when the apply worker is stuck at an entry. The worker drops all entries until it is told to resume. */
     public void onStuck(StuckEntry newStuck) {
         if (newStuck.remedy() == Remedy.GIVEN_UP_AHEAD) {
-            raft.otherMembers().stream()
-                    .filter(this::understands)
-                    .forEach(peer -> sendFate(peer, newStuck.index(), Fate.GIVEN_UP, null));
+            raft.otherMembers().forEach(peer -> sendFate(peer, newStuck.index(), Fate.GIVEN_UP, null));
             return;
         }
         if (newStuck.round() != round) {
@@ -167,8 +160,7 @@ public final class PoisonEntry {
         reports.tick();
         if (--ticksToReport <= 0) {
             ticksToReport = REPORT_INTERVAL_MILLIS / tickMillis;
-            raft.otherMembers().stream()
-                    .filter(this::understands)
+            raft.otherMembers()
                     .forEach(peer -> sendFate(peer, now.index(), isGivenUp() ? Fate.GIVEN_UP : Fate.STUCK, missing));
             describe();
         }
@@ -329,10 +321,7 @@ public final class PoisonEntry {
             return 0;
         }
         long leader = raft.leaderId();
-        if (reports.hasApplied(leader) || leader != 0 && leader != raft.id() && !understands(leader)) {
-            return leader; // an older release sends a copy if it has got that far, and stays silent otherwise
-        }
-        return reports.connectedWithEntry();
+        return reports.hasApplied(leader) ? leader : reports.connectedWithEntry();
     }
 
     /** Resumes applying, after this node's state was replaced by another node's. */
@@ -373,10 +362,6 @@ public final class PoisonEntry {
                 .filter(id -> !reports.hasGivenUp(id))
                 .filter(id -> missing == null || !missing.contains(id))
                 .collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    private boolean understands(long peer) {
-        return contacts.newestRules(peer) >= KNOWN_SINCE;
     }
 
     private void sendFate(long peer, long index, Fate fate, @Nullable Set<Long> absent) {

@@ -157,9 +157,7 @@ public final class RunawayEntry {
                 .distinct()
                 .toList();
         Frame fate = new Frame.EntryFate(index, Fate.STUCK, !orders.isEmpty(), missing);
-        raft.otherMembers().stream()
-                .filter(peer -> contacts.newestRules(peer) >= PoisonEntry.KNOWN_SINCE)
-                .forEach(peer -> effects.send(peer, fate));
+        raft.otherMembers().forEach(peer -> effects.send(peer, fate));
     }
 
     /** Handles a member's report on an entry, whether that is running here or not. */

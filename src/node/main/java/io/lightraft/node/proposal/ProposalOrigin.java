@@ -209,10 +209,6 @@ public final class ProposalOrigin<R> {
                         + ", the leader, so it accepts no writes. Nothing was done; free some disk space there, or"
                         + " DELETE rows or DROP a table. If its disk is not full, its database is locked by another program or it can't"
                         + " apply a log entry: see the field impediment in its GET /actuator/raft.";
-            case UNREADABLE ->
-                "node " + NodeId.ofRaftId(leaderId)
-                        + ", the leader, runs an older release that does not support this write. Nothing was"
-                        + " done; upgrade that node, or transfer leadership to an upgraded one.";
             case TRANSFERRING -> "busy: leadership is being transferred. Nothing was done; retry shortly.";
             case HELD ->
                 "busy: timed out waiting for a transaction that holds the write lock. Nothing was done; retry shortly.";

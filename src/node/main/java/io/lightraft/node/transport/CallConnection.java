@@ -51,7 +51,7 @@ final class CallConnection implements AutoCloseable {
         input = new BufferedInputStream(socket.getInputStream());
     }
 
-    /** @throws IOException also if the peer refuses, as an older release does */
+    /** @throws IOException also if the peer refuses */
     static CallConnection open(OkHttpClient client, Request.Builder request) throws IOException {
         AtomicReference<@Nullable Socket> socket = new AtomicReference<>();
         Call call = client.newBuilder()

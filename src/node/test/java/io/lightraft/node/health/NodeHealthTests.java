@@ -30,7 +30,7 @@ class NodeHealthTests {
             new ReplicaConfig(NodeId.of(0), List.of(), DAY_MILLIS, 1, 10, 1000),
             () -> null,
             contacts,
-            new ClockSkewDetector(raft, contacts, noPeers),
+            new ClockSkewDetector(raft, noPeers),
             noPeers);
 
     @Test

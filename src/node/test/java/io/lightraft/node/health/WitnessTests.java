@@ -171,7 +171,7 @@ class WitnessTests {
                 .allSatisfy(peer ->
                         assertThat(peer.quarantine.alarm()).contains("may have dropped a write", "/admin/trust"));
 
-        node(2).detector.trust(1, index, id -> Integer.MAX_VALUE);
+        node(2).detector.trust(1, index);
         settle();
         assertThat(quarantined()).containsExactly(2L, 3L);
     }
@@ -222,7 +222,7 @@ class WitnessTests {
         start(3);
         node(3).drop(17);
         compare();
-        node(1).detector.trust(1, index, id -> Integer.MAX_VALUE);
+        node(1).detector.trust(1, index);
         settle();
 
         assertThat(quarantined()).containsExactly(3L);
@@ -286,7 +286,7 @@ class WitnessTests {
     void theOperatorsChoiceQuarantinesTheNodesThatDifferFromIt() throws IOException {
         spreadDamage(3);
         compare();
-        node(1).detector.trust(3, index, id -> 7);
+        node(1).detector.trust(3, index);
         settle();
 
         assertThat(quarantined()).containsExactly(1L, 2L);
@@ -300,10 +300,9 @@ class WitnessTests {
         compare();
         DivergenceDetector asked = node(2).detector;
 
-        assertThatThrownBy(() -> asked.trust(1, index, id -> 7)).hasMessageContaining("can't be trusted");
-        assertThatThrownBy(() -> asked.trust(5, index, id -> 7)).hasMessageContaining("has not reported");
-        assertThatThrownBy(() -> asked.trust(9, index, id -> 7)).hasMessageContaining("not a voter");
-        assertThatThrownBy(() -> asked.trust(2, index, id -> 6)).hasMessageContaining("older release");
+        assertThatThrownBy(() -> asked.trust(1, index)).hasMessageContaining("can't be trusted");
+        assertThatThrownBy(() -> asked.trust(5, index)).hasMessageContaining("has not reported");
+        assertThatThrownBy(() -> asked.trust(9, index)).hasMessageContaining("not a voter");
     }
 
     @ParameterizedTest

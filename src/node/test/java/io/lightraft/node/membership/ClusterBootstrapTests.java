@@ -189,12 +189,8 @@ class ClusterBootstrapTests {
         assertThatThrownBy(read::join).hasMessageContaining(without);
     }
 
-    /**
-     * This can happen in a rolling upgrade: the previous release bootstraps once a majority has waited for ten election
-     * timeouts.
-     */
     @Test
-    void aNodeOfTheReleaseBeforeThatBeginsByWaitingGetsNoFurtherThanItsBeginning() {
+    void aNodeThatHasBegunAloneGetsNoFurtherThanItsBeginning() {
         SimulatedCluster cluster = SimulatedCluster.blank(3, 5);
         Node old = cluster.nodes.get(1L);
         old.pretendToBegin();

@@ -57,7 +57,7 @@ public sealed interface Message {
     /**
      * Asks whether the sender would get a vote (thesis §9.6). {@code term} is the term that it would campaign in.
      *
-     * @param voters those of all configurations in the sender's log, from the one in force on. An older release sends none
+     * @param voters those of all configurations in the sender's log, from the one in force on
      */
     record RequestPreVote(long from, long to, long term, long lastLogTerm, long lastLogIndex, List<Long> voters)
             implements Message {

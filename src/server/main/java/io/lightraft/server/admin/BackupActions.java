@@ -15,11 +15,7 @@ final class BackupActions {
     /** Starts a copy of the database and a trial restore, and returns the current status. */
     static Object copy(AdminNode node, AdminRequest request) {
         configured(node).askForCopy();
-        return statusAfterCopy(node);
-    }
-
-    /** The copy has been started, so a status that isn't known yet is an empty object, and no error. */
-    static Object statusAfterCopy(AdminNode node) {
+        // The copy has been started, so a status that isn't known yet is an empty object, and no error.
         return Objects.<Object>requireNonNullElse(configured(node).status(), Map.of());
     }
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Brings a call that needs the leader to it, for the server and the starter alike. Only the {@link Wire} differs: an
- * application may have no http port, and a server of the previous release takes admin calls nowhere else. Thread-safe.
+ * application may have no http port, and a server takes admin calls nowhere else. Thread-safe.
  */
 public final class LeaderForwarding {
 

@@ -63,21 +63,17 @@ final class OperationActions {
         UUID id = transactionId(request);
         Object ended = node.admin().rollBack(id);
         if (ended == null) {
-            throw notOpen(id);
+            throw new ResponseStatusException(
+                    HttpStatus.NOT_FOUND, "transaction " + id + " is not open. It may have ended already.");
         }
         return ended;
     }
 
-    static UUID transactionId(AdminRequest request) {
+    private static UUID transactionId(AdminRequest request) {
         String id = request.path("id");
         if (!id.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}")) {
             throw Problem.badRequest("invalid transaction id. Use an id from GET /admin/transactions.");
         }
         return UUID.fromString(id);
-    }
-
-    static ResponseStatusException notOpen(UUID transaction) {
-        return new ResponseStatusException(
-                HttpStatus.NOT_FOUND, "transaction " + transaction + " is not open. It may have ended already.");
     }
 }

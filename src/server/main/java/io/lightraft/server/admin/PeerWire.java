@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
-import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatusCode;
@@ -18,8 +17,8 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * An application's way to the leader: it sends the request over the peer port. Each message also has the fields of a
- * {@link NamedCall}, so the sender needn't know which release leads. A release ignores the fields that it doesn't know.
+ * An application's way to the leader: it sends the request over the peer port.
+ * A release ignores the fields that it doesn't know.
  */
 public final class PeerWire implements LeaderForwarding.Wire {
 
@@ -31,23 +30,16 @@ public final class PeerWire implements LeaderForwarding.Wire {
     /**
      * A forwarded call.
      *
-     * @param request null from the previous release
-     * @param hops how often it was forwarded; still older releases omit it, and forward once
+     * @param hops how often it was forwarded
      */
-    private record Question(
-            @Nullable Request request,
-            NamedCall.@Nullable Kind kind,
-            @Nullable NodeId nodeId,
-            @Nullable UUID transaction,
-            long timeoutMillis,
-            @Nullable Integer hops) {}
+    private record Question(Request request, long timeoutMillis, int hops) {}
 
     /**
      * The leader's answer.
      *
      * @param failure the error message, or null on success
      * @param unknown whether the outcome is unknown, so that the operation may still take effect
-     * @param status the HTTP status of a failure that has one of its own; the previous release omits it
+     * @param status the HTTP status of a failure that has one of its own
      */
     private record Answer(
             @Nullable String failure,
@@ -63,20 +55,16 @@ public final class PeerWire implements LeaderForwarding.Wire {
 
     @Override
     public Object send(AdminNode node, AdminRequest request, LeaderForwarding.Leader leader, Duration wait) {
-        NamedCall named = NamedCall.of(request);
         Question question = new Question(
                 new Request(
                         request.route(),
                         request.variables(),
                         new String(request.origin().body(), UTF_8)),
-                named.kind(),
-                named.nodeId(),
-                named.transaction(),
                 request.timeout().toMillis(),
                 request.origin().hops() + 1);
         Answer answer = ask(leader.nodeId(), question, wait);
         if (answer.failure == null) {
-            return answer.result != null ? answer.result : named.emptyAnswer(node);
+            return Objects.requireNonNull(answer.result);
         } else if (answer.status != null) {
             throw new ResponseStatusException(HttpStatusCode.valueOf(answer.status), answer.failure);
         }
@@ -91,7 +79,7 @@ public final class PeerWire implements LeaderForwarding.Wire {
             return JsonMapper.shared().readValue(answer, Answer.class);
         } catch (IOException | JacksonException e) {
             throw new ReplicaException.OutcomeUnknown("the call to the leader failed: " + e.getMessage() + ". Node "
-                    + leader + " may be down or run an older release. Check whether it was applied before retrying.");
+                    + leader + " may be down. Check whether it was applied before retrying.");
         }
     }
 
@@ -119,24 +107,16 @@ public final class PeerWire implements LeaderForwarding.Wire {
     }
 
     private static Answer answer(Supplier<AdminNode> node, Question question) {
-        NamedCall named = new NamedCall(question.kind, question.nodeId, question.transaction);
         Duration timeout = Duration.ofMillis(question.timeoutMillis);
-        int hops = Objects.requireNonNullElse(question.hops, 1);
         Request sent = question.request;
         try {
-            AdminRequest request = sent == null
-                    ? named.request(timeout, hops)
-                    : new AdminRequest(sent.route, sent.variables, new Origin.Direct(sent.body, timeout, hops));
+            AdminRequest request =
+                    new AdminRequest(sent.route, sent.variables, new Origin.Direct(sent.body, timeout, question.hops));
             return new Answer(
                     null, false, null, forwardable(request.route()).action().answer(node.get(), request));
         } catch (ResponseStatusException e) {
-            return sent == null && named.isAnsweredEmpty(e)
-                    ? new Answer(null, false, null, null)
-                    : new Answer(
-                            String.valueOf(e.getReason()),
-                            false,
-                            e.getStatusCode().value(),
-                            null);
+            return new Answer(
+                    String.valueOf(e.getReason()), false, e.getStatusCode().value(), null);
         } catch (ReplicaException.Stopped e) {
             return new Answer(LeaderForwarding.CHANGING, false, null, null);
         } catch (RuntimeException e) {

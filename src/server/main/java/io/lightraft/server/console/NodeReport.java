@@ -21,11 +21,10 @@ import org.jspecify.annotations.Nullable;
  *     over a second
  * @param slowestWritesMillis the 99th percentile of the durations of those writes; null if there were none
  * @param databaseBytes the database's file and its write-ahead log together
- * @param walBytes the write-ahead log alone; null from a node of an older release
+ * @param walBytes the write-ahead log alone
  * @param certificateDaysLeft the days until the first certificate expires; null if there is no certificate
  * @param unsavedSeconds the age of the oldest write that the backup lacks; null if there is none
- * @param readLease null if the node's release has no read leases
- * @param commit see {@link BuildCommit}; null, like the next two, if the node's release doesn't report it
+ * @param commit see {@link BuildCommit}; null if the build had none
  * @param sqlite the version of its sqlite-jdbc
  * @param newestRules the newest version of the rules that it knows
  */
@@ -49,14 +48,14 @@ public record NodeReport(
         long diskBytes,
         long diskFreeBytes,
         long databaseBytes,
-        @Nullable Long walBytes,
+        long walBytes,
         long logBytes,
         @Nullable Long certificateDaysLeft,
         @Nullable Double unsavedSeconds,
-        @Nullable LeaseReport readLease,
+        LeaseReport readLease,
         @Nullable String commit,
-        @Nullable String sqlite,
-        @Nullable Integer newestRules) {
+        String sqlite,
+        int newestRules) {
 
     boolean isUp() {
         return health.equals(HealthVerdict.State.UP.name());

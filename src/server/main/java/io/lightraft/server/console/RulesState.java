@@ -43,7 +43,7 @@ public record RulesState(
     }
 
     private static boolean isOlder(@Nullable NodeReport report, int version) {
-        return report != null && (report.newestRules() == null || report.newestRules() < version);
+        return report != null && report.newestRules() < version;
     }
 
     private static String waitFor(List<NodeId> older) {

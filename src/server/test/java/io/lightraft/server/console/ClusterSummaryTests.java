@@ -8,11 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Fault;
+import io.lightraft.node.api.LeaseReport;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaStatus.MemberStatus;
 import io.lightraft.server.console.ClusterState.Node;
 import io.lightraft.server.console.ClusterState.State;
+import io.lightraft.sql.command.Rules;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -42,10 +44,10 @@ class ClusterSummaryTests {
                 0,
                 null,
                 null,
+                LeaseReport.NONE,
                 null,
-                null,
-                null,
-                null);
+                "3.55.0.0",
+                Rules.NEWEST.version());
     }
 
     private static Node node(int id, long behind, @Nullable NodeReport report) {
@@ -120,7 +122,7 @@ class ClusterSummaryTests {
     }
 
     @Test
-    void aNodeOfAnOlderReleaseCounts() {
+    void aConnectedNodeThatSendsNoReportCounts() {
         assertSummary(
                 State.IMPAIRED,
                 "1 of 3 nodes agree; node 1 is connected, but does not report its status; node 2 is connected, but does not report its status.",
@@ -151,10 +153,10 @@ class ClusterSummaryTests {
                 0,
                 null,
                 null,
+                LeaseReport.NONE,
                 null,
-                null,
-                null,
-                null);
+                "3.55.0.0",
+                Rules.NEWEST.version());
         Node two = node(2, 0, report(2, FOLLOWER, 1, "UP"));
         assertSummary(
                 State.IMPAIRED,

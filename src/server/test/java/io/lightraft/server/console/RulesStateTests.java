@@ -29,15 +29,15 @@ class RulesStateTests {
         }
     };
 
-    private static Node node(int id, String release) {
+    private static Node node(int id, int newestRules) {
         return JsonMapper.shared().readValue("""
-                {"nodeId": %d, "connected": true, "behind": 0, "report": {%s "term": 1, "commitIndex": 1,
+                {"nodeId": %d, "connected": true, "behind": 0, "report": {"newestRules": %d, "walBytes": 0, "term": 1, "commitIndex": 1,
                  "lastApplied": 1, "lastLogIndex": 1, "diskBytes": 0, "diskFreeBytes": 0, "databaseBytes": 0, "logBytes": 0}}
-                """.formatted(id, release), Node.class);
+                """.formatted(id, newestRules), Node.class);
     }
 
     private static Node upgraded(int id) {
-        return node(id, "\"newestRules\": " + NEWEST + ",");
+        return node(id, NEWEST);
     }
 
     @Test
@@ -58,8 +58,8 @@ class RulesStateTests {
     }
 
     @Test
-    void aNodeThatReportsNoRulesHasAnOlderRelease() {
-        RulesState state = RulesState.of(NEWEST - 1, List.of(upgraded(0), node(1, "")), WAITING);
+    void theNextRulesWaitForANodeThatDoesNotKnowThem() {
+        RulesState state = RulesState.of(NEWEST - 1, List.of(upgraded(0), node(1, NEWEST - 1)), WAITING);
 
         assertThat(state.olderNodes()).containsExactly(NodeId.of(1));
         assertThat(state.nextAt()).isNull();

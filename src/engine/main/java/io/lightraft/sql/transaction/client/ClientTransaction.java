@@ -240,7 +240,7 @@ public final class ClientTransaction {
                 reply.errorCode());
     }
 
-    /** Returns the next page of a query that has just turned out too large. An older leader fails it again. */
+    /** Returns the next page of a query that has just turned out too large. */
     public TransactionReply nextPage(Statement query, Deadline deadline, Duration work) {
         Command.Write command = new Command.Write(List.of(query), Mode.EACH, session, null);
         Options options = options(Locking.AS_NEEDED, "", Purpose.INTERACTIVE).inPages();

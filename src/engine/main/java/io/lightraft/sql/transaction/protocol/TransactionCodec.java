@@ -4,7 +4,6 @@ import io.lightraft.common.LargeJson;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.ResultCodec;
-import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.command.TimedResults;
 import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
@@ -20,10 +19,6 @@ import org.jspecify.annotations.Nullable;
 /** Encodes requests and replies as JSON. Statements and results use their binary encoding, in base64. */
 public final class TransactionCodec {
 
-    /** The message by which older releases recognize a COMMIT that is under way. */
-    private static final String COMMITTING = "it is still being committed";
-
-    /** @param options null from an older release */
     private record Request(
             UUID transaction,
             long sequence,
@@ -31,18 +26,17 @@ public final class TransactionCodec {
             byte[] command,
             Duration timeout,
             Duration work,
-            TransactionRequest.@Nullable Options options) {}
+            TransactionRequest.Options options) {}
 
-    /** Older releases lack the nullable fields. */
     private record Reply(
             Status status,
             String message,
             byte[] results,
             long term,
-            @Nullable Long index,
-            @Nullable Boolean committing,
-            @Nullable Boolean locked,
-            @Nullable Integer errorCode,
+            long index,
+            boolean committing,
+            boolean locked,
+            int errorCode,
             long @Nullable [] runNanos) {}
 
     public byte[] encode(TransactionRequest request) {
@@ -71,7 +65,7 @@ public final class TransactionCodec {
                     (Command.Write) CommandCodec.decode(ByteBuffer.wrap(request.command)),
                     request.timeout,
                     request.work,
-                    Objects.requireNonNullElse(request.options, TransactionRequest.Options.NONE));
+                    Objects.requireNonNull(request.options));
         } catch (RuntimeException e) {
             throw new IOException("invalid transaction request, possibly from another release: " + e.getMessage(), e);
         }
@@ -79,10 +73,9 @@ public final class TransactionCodec {
 
     public byte[] encode(TransactionReply reply) {
         byte[] results = ResultCodec.encode(reply.results());
-        String message = reply.committing() ? COMMITTING : reply.message();
         return LargeJson.MAPPER.writeValueAsBytes(new Reply(
                 reply.status(),
-                message,
+                reply.message(),
                 results,
                 reply.term(),
                 reply.index(),
@@ -106,10 +99,10 @@ public final class TransactionCodec {
                     reply.message,
                     reply.runNanos == null ? results : new TimedResults(results, reply.runNanos),
                     reply.term,
-                    Objects.requireNonNullElse(reply.index, 0L),
-                    Objects.requireNonNullElse(reply.committing, COMMITTING.equals(reply.message)),
-                    Objects.requireNonNullElse(reply.locked, reply.term != 0), // any writer may hold it
-                    Objects.requireNonNullElse(reply.errorCode, SqlErrors.NOT_DONE));
+                    reply.index,
+                    reply.committing,
+                    reply.locked,
+                    reply.errorCode);
         } catch (RuntimeException e) {
             throw new IOException("invalid transaction response, possibly from another release: " + e.getMessage(), e);
         }

@@ -2,7 +2,6 @@ package io.lightraft.sql.transaction.protocol;
 
 import io.lightraft.sql.command.Command;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.UUID;
 
 /**
@@ -95,7 +94,7 @@ public record TransactionRequest(
     }
 
     /**
-     * What a leader of an older release ignores, in part or entirely.
+     * How the leader is to run a request.
      *
      * @param client who uses the session, for operators; empty after the first request
      * @param nesting whether another transaction of its client may be waiting for it
@@ -123,16 +122,6 @@ public record TransactionRequest(
                 Nesting.NONE,
                 Confirmation.NONE,
                 "");
-
-        public Options {
-            purpose = Objects.requireNonNullElse(purpose, Purpose.INTERACTIVE); // an older release sends none
-            timeoutScope = Objects.requireNonNullElse(timeoutScope, TimeoutScope.WAITS);
-            delivery = Objects.requireNonNullElse(delivery, Delivery.WHOLE);
-            rowLocking = Objects.requireNonNullElse(rowLocking, RowLocking.OFF);
-            nesting = Objects.requireNonNullElse(nesting, Nesting.NONE);
-            confirmation = Objects.requireNonNullElse(confirmation, Confirmation.NONE);
-            admittedBy = Objects.requireNonNullElse(admittedBy, "");
-        }
 
         public Options inPages() {
             return new Options(

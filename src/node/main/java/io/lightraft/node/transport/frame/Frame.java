@@ -16,7 +16,7 @@ public sealed interface Frame {
     /**
      * A message of the consensus core.
      *
-     * @param waitMillis how long a read lease that the sender knows of may still be valid; older releases ignore it
+     * @param waitMillis how long a read lease that the sender knows of may still be valid
      */
     record Raft(Message message, long waitMillis) implements Frame {
 
@@ -25,7 +25,7 @@ public sealed interface Frame {
         }
     }
 
-    /** A frame about read leases. It counts only in its term, and is sent only to peers whose release knows it. */
+    /** A frame about read leases. It counts only in its term. */
     sealed interface OfLease extends Frame {
 
         long term();
@@ -114,7 +114,7 @@ public sealed interface Frame {
      * @param engine the sender's SQLite release and processor type; different ones may compute different results
      * @param witness whether the hash counts as a vote
      * @param parts the hashes of the content's parts
-     * @param dropped empty if the sender's release doesn't report them
+     * @param dropped empty under rules that keep no record of them
      */
     record Hash(
             boolean content,
@@ -126,7 +126,7 @@ public sealed interface Frame {
             Optional<DroppedWrites> dropped)
             implements Frame {
 
-        /** Creates the frame as older releases send it. */
+        /** Creates the frame with its optional fields left out. */
         public Hash(boolean content, long index, String hash, String engine) {
             this(content, index, hash, engine, Witness.INDEPENDENT, List.of(), Optional.empty());
         }
@@ -146,9 +146,9 @@ public sealed interface Frame {
     }
 
     /**
-     * An operator has declared which content hash at an index is right. Sent only to peers whose release knows this frame.
+     * An operator has declared which content hash at an index is right.
      *
-     * @param dropped those of the trusted node; empty if its release or the sender's doesn't report them
+     * @param dropped those of the trusted node; empty under rules that keep no record of them
      */
     record Trusted(long index, String hash, Optional<DroppedWrites> dropped) implements Frame {}
 
@@ -189,15 +189,11 @@ public sealed interface Frame {
      */
     record Admission(UUID incarnation, boolean member, long term, long index) implements Frame {}
 
-    /**
-     * The sender's wall clock. Sent only to peers that have announced {@link FrameHandler#opened which rules they
-     * know}: older releases end the stream when they get this frame.
-     */
+    /** The sender's wall clock. */
     record Clock(long millis) implements Frame {}
 
     /**
-     * How far the sender has come, for the receiver to compare itself with. Sent with the frequency of heartbeats, and
-     * only to peers whose release knows this frame.
+     * How far the sender has come, for the receiver to compare itself with. Sent with the frequency of heartbeats.
      *
      * @param proposals the number up to which the receiver's proposals of this term have arrived at the sender
      * @param receiving whether a large frame of the receiver is slowly arriving at the sender
@@ -208,9 +204,7 @@ public sealed interface Frame {
             implements Frame {}
 
     /**
-     * What the sender has done with an entry that it or the receiver can't apply. Sent only to peers whose release
-     * knows this frame, judging by {@link FrameHandler#opened their rules}: older releases end the stream when they get
-     * it.
+     * What the sender has done with an entry that it or the receiver can't apply.
      *
      * @param ordered whether an operator has ordered that the entry be given up
      * @param missing the raft ids of the members that the operator has declared missing
@@ -260,8 +254,6 @@ public sealed interface Frame {
         /** Refused for this term: a transaction held the write lock too long. It was not and will not be done. */
         HELD,
         /** Refused for this term: the leader's disk is full. It was not and will not be done. */
-        DISK_FULL,
-        /** The leader can't read the proposal; only older releases send this. It was not and will not be done. */
-        UNREADABLE
+        DISK_FULL
     }
 }

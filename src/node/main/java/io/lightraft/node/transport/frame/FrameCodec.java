@@ -133,7 +133,7 @@ public final class FrameCodec {
         }
     }
 
-    /** Adds the wait to a message's own fields. Older releases can read that line, but not a new kind of frame. */
+    /** Adds the wait to a message's own fields. */
     private static final class WaitFirst extends JsonGeneratorDelegate {
 
         private final long waitMillis;

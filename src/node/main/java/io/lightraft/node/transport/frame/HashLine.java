@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.annotation.JsonPOJOBuilder;
 
-/** Reads a {@link Frame.Hash}. Unlike other frames it has optional fields, which older releases neither send nor read. */
+/** Reads a {@link Frame.Hash}. Unlike other frames it has optional fields. */
 @JsonPOJOBuilder
 final class HashLine {
 

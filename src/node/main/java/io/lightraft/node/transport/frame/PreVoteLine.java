@@ -8,7 +8,7 @@ import java.util.List;
 import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.annotation.JsonPOJOBuilder;
 
-/** Reads a {@link RequestPreVote}, whose voters older releases neither send nor read. */
+/** Reads a {@link RequestPreVote}, whose voters are left out if there are none. */
 @JsonPOJOBuilder
 final class PreVoteLine {
 

@@ -14,8 +14,7 @@ final class ReplyLetters {
             ProposalReply.BUSY, 'b',
             ProposalReply.TRANSFERRING, 't',
             ProposalReply.HELD, 'h',
-            ProposalReply.DISK_FULL, 'f',
-            ProposalReply.UNREADABLE, 'u'));
+            ProposalReply.DISK_FULL, 'f'));
 
     private ReplyLetters() {}
 

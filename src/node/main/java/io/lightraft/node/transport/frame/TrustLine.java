@@ -8,7 +8,7 @@ import java.util.Optional;
 import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.annotation.JsonPOJOBuilder;
 
-/** Reads a {@link Frame.Trusted}, whose last field older releases neither send nor read. */
+/** Reads a {@link Frame.Trusted}, whose last field is optional. */
 @JsonPOJOBuilder
 final class TrustLine {
 
