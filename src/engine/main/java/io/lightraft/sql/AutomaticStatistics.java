@@ -125,7 +125,7 @@ final class AutomaticStatistics {
     }
 
     private static void warn(String table, SqlFailure failure) {
-        log.warn("Can't update the statistics of the table {}: {}", table, failure.getMessage());
+        log.warn("Can't update the statistics of the table {}: {}", table, SqlFailure.forLog(failure));
     }
 
     /** The results of one round, which are stored together. */

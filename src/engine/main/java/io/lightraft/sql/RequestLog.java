@@ -10,6 +10,7 @@ import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.stats.StatementStats;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.SqlText.Kind;
+import io.lightraft.sql.text.StatementShape;
 import io.lightraft.sql.text.TransactionControl;
 import java.io.IOException;
 import java.time.Duration;
@@ -108,7 +109,7 @@ public final class RequestLog {
      * Creates an empty log.
      *
      * @param slow the duration from which a request is logged as slow; zero to log none
-     * @param isInSchema see {@link io.lightraft.sql.text.StatementShape#of}
+     * @param isInSchema see {@link StatementShape#of}
      */
     public RequestLog(Duration slow, Predicate<String> isInSchema) {
         slowStatements = new SlowStatements(isInSchema);
@@ -190,19 +191,20 @@ public final class RequestLog {
         }
     }
 
-    /** Logs a slow request. Parameter values are left out, as they are private. */
+    /** Logs a slow request. Its values are left out, as they are private. */
     private void logSlow(
             Session session, List<ParsedStatement> statements, Outcome outcome, long nanos, long waitingNanos) {
         SqlText first = statements.get(0).text();
         String ended = outcome.name().toLowerCase(Locale.ROOT);
-        slowStatements.add(first.given(), statements.size(), nanos, waitingNanos, ended, System.currentTimeMillis());
+        StatementShape shape = slowStatements.add(
+                first.given(), statements.size(), nanos, waitingNanos, ended, System.currentTimeMillis());
         String more = statements.size() > 1 ? " (and " + (statements.size() - 1) + " more)" : "";
         log.info(
                 "slow: {} ms, {}, for {}: {}{}",
                 TimeUnit.NANOSECONDS.toMillis(nanos),
                 ended,
                 session.user(),
-                oneShortLine(first.written().shown()),
+                oneShortLine(shape.sql()),
                 more);
     }
 

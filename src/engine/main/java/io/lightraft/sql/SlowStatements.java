@@ -76,8 +76,9 @@ public final class SlowStatements {
      * Records a slow request.
      *
      * @param sql the first statement of the request
+     * @return its shape
      */
-    public void add(String sql, int together, long nanos, long waitingNanos, String outcome, long nowMillis) {
+    public StatementShape add(String sql, int together, long nanos, long waitingNanos, String outcome, long nowMillis) {
         WrittenSql written = WrittenSql.of(sql);
         StatementShape shape = StatementShape.of(written, isInSchema);
         long millis = TimeUnit.NANOSECONDS.toMillis(nanos);
@@ -101,6 +102,7 @@ public final class SlowStatements {
                 statements.remove(statements.keySet().iterator().next());
             }
         }
+        return shape;
     }
 
     /** Returns the statements, with the most recently slow one first. */

@@ -63,7 +63,7 @@ final class Statistics {
                 collector.only();
             }
         } catch (SqlFailure | ReplicaException e) {
-            log.warn("PRAGMA optimize could not update all statistics: {}", e.getMessage());
+            log.warn("PRAGMA optimize could not update all statistics: {}", SqlFailure.forLog(e));
         } finally {
             engine.close(session);
         }
@@ -115,7 +115,7 @@ final class Statistics {
             try {
                 store.adopt(call.options(), analyzed.earlierEdits());
             } catch (SqlFailure | ReplicaException e) {
-                log.warn("The statistics of an ANALYZE won't be updated until the next one: {}", e.getMessage());
+                log.warn("The statistics of an ANALYZE won't be updated until the next one: {}", SqlFailure.forLog(e));
             }
         }
     }

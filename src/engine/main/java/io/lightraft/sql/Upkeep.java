@@ -7,6 +7,7 @@ import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.Replicator;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.api.SqlFailure;
+import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.schema.HelperIndex;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.UnfinishedIndex;
@@ -74,7 +75,7 @@ public final class Upkeep {
                 updateStatistics();
             }
         } catch (ReplicaException | SqlFailure | IOException e) {
-            log.info("An unfinished index or outdated statistics are left for later: {}", e.getMessage());
+            log.info("An unfinished index or outdated statistics are left for later: {}", SqlFailure.forLog(e));
         }
     }
 
@@ -112,7 +113,10 @@ public final class Upkeep {
         log.info("Continuing to build the index {}", index.name());
         builds.finish(index.sql(), ReadOptions.DEFAULT.timeout(), () -> false)
                 .ifPresentOrElse(
-                        failure -> log.warn("The index {} was not built: {}", index.name(), failure.message()),
+                        failure -> log.warn(
+                                "The index {} was not built: {}",
+                                index.name(),
+                                SqlErrors.forLog(failure.code(), failure.message())),
                         () -> log.info("The index {} is finished", index.name()));
     }
 

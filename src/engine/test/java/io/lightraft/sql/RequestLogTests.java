@@ -108,14 +108,14 @@ class RequestLogTests {
     @Test
     void whatTakesLongHasOneLineInTheLogWithoutTheValues(CapturedOutput output) throws IOException {
         session.usedBy(() -> "ann from 127.0.0.1");
-        String sql = "INSERT INTO t\nVALUES(?, '" + "x".repeat(1000) + "')";
+        String sql = "INSERT INTO t\nVALUES(?, 'secret') RETURNING a AS " + "x".repeat(1000);
 
         run(new RequestLog(Duration.ofNanos(1), name -> false), new Statement(sql, List.of("secret"), Map.of()));
 
         assertThat(output.getOut().lines().filter(line -> line.contains("ann")))
                 .singleElement()
                 .asString()
-                .contains("ms, done, for ann from 127.0.0.1: INSERT INTO t VALUES(?, 'xxx")
+                .contains("ms, done, for ann from 127.0.0.1: INSERT INTO t VALUES(?, ?) RETURNING a AS xxx")
                 .endsWith("xxx…")
                 .doesNotContain("secret")
                 .hasSizeLessThan(400);

@@ -81,7 +81,6 @@ final class ForeignDatabase {
             }
             openAsNodesDo();
             notes.replaceAll(note -> note.replaceAll("\\p{Cntrl}", "?")); // names may hold anything
-            notes.forEach(note -> log.info("Note on the database being loaded: {}", note));
             return notes;
         } catch (IOException | SQLException | DataAccessException e) {
             throw new ReplicaException.Rejected("the " + (isFromScript ? "SQL script" : "SQLite file")

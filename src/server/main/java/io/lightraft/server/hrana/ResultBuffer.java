@@ -79,7 +79,9 @@ final class ResultBuffer implements StepSink {
     @Override
     public void failed(int ofStep, HranaError error) throws IOException {
         if (columns == null) {
-            log.warn("A large result was truncated because its statement failed: {}", error.message());
+            log.warn(
+                    "A large result was truncated because its statement failed: {}",
+                    error.code()); // its message may quote a value
             throw new IOException("Statement failed after rows were sent");
         }
         next.failed(ofStep, error);

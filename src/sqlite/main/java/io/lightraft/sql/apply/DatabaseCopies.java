@@ -216,7 +216,8 @@ public final class DatabaseCopies {
                     .orElse("ok");
         }
         return verdict.startsWith(DAMAGED_PAGES)
-                ? Optional.of(verdict.lines().skip(1).findFirst().orElse(verdict))
+                ? Optional.of(
+                        verdict.lines().skip(1).findFirst().orElse(verdict).replaceAll("Rowid -?\\d+", "A rowid"))
                 : Optional.empty();
     }
 

@@ -4,6 +4,8 @@ import io.lightraft.common.DaemonThreads;
 import io.lightraft.common.Disks;
 import io.lightraft.common.PrivateFiles;
 import io.lightraft.sql.rows.DifferingRow;
+import io.lightraft.sql.text.SqlLexer;
+import io.lightraft.sql.text.Token;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -27,8 +29,6 @@ final class DifferingRows {
 
     private static final Logger log = LoggerFactory.getLogger(DifferingRows.class);
 
-    private static final int MAX_SHOWN_CHARS = 500;
-
     /** @param index that of the entry which has written the row */
     record Finding(long index, DifferingRow row) {
 
@@ -41,7 +41,7 @@ final class DifferingRows {
     private final Path dismissedFile;
     private volatile boolean keepsFile = true;
 
-    /** The beginning of the file's first line. */
+    /** The entry and the table in the file's first line. */
     private volatile Optional<String> first;
 
     /** The first entry that has met such a row since the database was opened; 0 if none has. */
@@ -50,7 +50,7 @@ final class DifferingRows {
     DifferingRows(Path database) {
         file = Path.of(database + ".differing-rows");
         dismissedFile = Path.of(file + "-dismissed");
-        first = Files.exists(file) ? Optional.of(shortened(firstLineOf(file))) : Optional.empty();
+        first = Files.exists(file) ? Optional.of(withoutValues(firstLineOf(file))) : Optional.empty();
     }
 
     private static String firstLineOf(Path file) {
@@ -62,8 +62,15 @@ final class DifferingRows {
         }
     }
 
-    private static String shortened(String line) {
-        return line.length() <= MAX_SHOWN_CHARS ? line : line.substring(0, MAX_SHOWN_CHARS) + "…";
+    /** Those who see an alarm may have no right to read the row, or even its key. */
+    private static String withoutValues(String line) {
+        SqlLexer words = new SqlLexer(line);
+        for (Token word = words.next(); word != null; word = words.next()) {
+            if (word.kind() == Token.Kind.QUOTED) {
+                return line.substring(0, word.end()).replaceFirst("the row", "a row");
+            }
+        }
+        return "a row";
     }
 
     /** For a copy of the database that belongs to no node. */
@@ -71,9 +78,9 @@ final class DifferingRows {
         keepsFile = false;
     }
 
-    /** Returns when the rows are on disk. A failure to write them doesn't hold up the entries, and the log has the first. */
+    /** Returns when the rows are on disk. A failure to write them doesn't hold up the entries, and the log names the first. */
     synchronized void add(List<Finding> rows) {
-        String shown = shortened(rows.get(0).line());
+        String shown = withoutValues(rows.get(0).line());
         boolean isNews = first.isEmpty();
         if (firstIndex == 0) {
             firstIndex = rows.get(0).index();
@@ -94,7 +101,7 @@ final class DifferingRows {
         }
     }
 
-    /** Describes the first row since the last {@link #dismiss}. */
+    /** Names the entry and the table of the first row since the last {@link #dismiss}. */
     Optional<String> first() {
         return first;
     }
@@ -105,7 +112,7 @@ final class DifferingRows {
 
     Optional<String> alarm() {
         return first.map(line -> "A transaction has written a row that differed between this node and the leader ("
-                + line + "). " + file + " has the old values of all such rows.");
+                + line + "). " + file + " has the keys and old values of all such rows.");
     }
 
     /** Ends the alarm, and keeps the old values under another name. Doesn't wait for the disk. */

@@ -109,7 +109,7 @@ final class EngineChange {
                         "the index {} can't be rebuilt for the new release, and may miss rows: {}. Fix its rows and run"
                                 + " REINDEX, or drop it",
                         index,
-                        failed.message());
+                        SqlErrors.forLog(failed.code(), failed.message()));
             } else {
                 log.info("rebuilt the index {} for the new release", index);
             }

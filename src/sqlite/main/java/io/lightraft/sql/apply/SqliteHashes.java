@@ -205,7 +205,10 @@ public final class SqliteHashes implements StateHashes, FileUser {
             return Optional.of(digest);
         } catch (SQLException e) {
             damage.notice(e);
-            log.warn("Can't compute the content hash at index {}: {}", index, SqlErrors.message(e));
+            log.warn(
+                    "Can't compute the content hash at index {}: {}",
+                    index,
+                    SqlErrors.forLog(SqlErrors.code(e), SqlErrors.message(e)));
             return Optional.empty();
         } finally {
             discard(snapshot);

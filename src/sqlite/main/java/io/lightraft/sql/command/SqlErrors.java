@@ -87,6 +87,9 @@ public final class SqlErrors {
     private static final Set<Integer> NEVER_RESULTS =
             Set.of(SQLiteErrorCode.SQLITE_ERROR_RETRY.code, SQLiteErrorCode.SQLITE_ERROR_SNAPSHOT.code);
 
+    private static final Set<Integer> WITHOUT_VALUES =
+            Set.of(NOT_DONE, OUTCOME_UNKNOWN, TIMED_OUT, NO_MEMORY, INTERRUPT, IO_ERROR, CORRUPT, FULL, TOO_BIG);
+
     private SqlErrors() {}
 
     /**
@@ -133,6 +136,14 @@ public final class SqlErrors {
             }
         }
         return message;
+    }
+
+    /** Returns what the log may say of a statement's failure. Many messages quote a value, as of a bad JSON path. */
+    public static String forLog(int code, String message) {
+        int general = ErrorCode.general(code);
+        boolean hasNoValues =
+                WITHOUT_VALUES.contains(primary(general)) || general == SQLiteErrorCode.SQLITE_CONSTRAINT_UNIQUE.code;
+        return hasNoValues ? message : ErrorCode.nameOf(code) + " (its message may quote a value, and is left out)";
     }
 
     /** Whether every node gets this error from the same statement on the same data. */

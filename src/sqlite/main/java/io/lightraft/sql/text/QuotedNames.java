@@ -20,20 +20,35 @@ final class QuotedNames {
     private static final List<String> BEFORE_NAME = List.of(
             "INDEX VIEW TRIGGER EXISTS COLUMN ADD TO CONSTRAINT REFERENCES SAVEPOINT RELEASE SET OVER".split(" "));
 
+    /** In other statements a value may follow AS, such as a function's body. */
+    private static final List<String> WITH_ALIASES = List.of("SELECT", "WITH", "INSERT", "REPLACE", "UPDATE", "DELETE");
+
     private static final Set<String> ROWID = Set.of("rowid", "_rowid_", "oid");
 
     private final String sql;
     private final Predicate<String> isInSchema;
+    private final boolean mayHaveAliases;
     /** In lower case. Null until it is needed, as most statements have no double quotes. */
     private @Nullable Set<String> own;
 
     QuotedNames(String sql, Predicate<String> isInSchema) {
         this.sql = sql;
         this.isInSchema = isInSchema;
+        mayHaveAliases = SqlLexer.tokens(sql, 0, 1).stream()
+                .anyMatch(first -> WITH_ALIASES.stream().anyMatch(first::isWord));
     }
 
-    static boolean precedesAnyName(@Nullable Token token) {
-        return token != null && BEFORE_ANY_NAME.stream().anyMatch(token::isWord);
+    private static boolean precedesAnyName(Token token) {
+        return BEFORE_ANY_NAME.stream().anyMatch(token::isWord);
+    }
+
+    /** Whether a text in single quotes is a name. The keyword alone doesn't say so, as in {@code trim(FROM 'a')}. */
+    boolean isName(Token string, @Nullable Token before) {
+        if (before == null || !precedesAnyName(before)) {
+            return false;
+        }
+        boolean isAlias = before.isWord("AS") && mayHaveAliases;
+        return isAlias || before.isWord("COLLATE") || isInSchema.test(AsciiCase.lower(string.text()));
     }
 
     boolean isName(Token quoted) {
@@ -72,7 +87,11 @@ final class QuotedNames {
                 names.add(AsciiCase.lower(token.text()));
             }
             if (before.isOther(')') && token.isWord("AS") && beginsQuery(tokens, i + 1)) {
-                for (int column = i - 2; column > 0 && !tokens.get(column).isOther('('); column--) {
+                for (int column = i - 2;
+                        column > 0
+                                && !tokens.get(column).isOther('(')
+                                && !tokens.get(column).isOther(')');
+                        column--) {
                     names.add(AsciiCase.lower(tokens.get(column).text())); // as in WITH q("c") AS (…)
                 }
             }

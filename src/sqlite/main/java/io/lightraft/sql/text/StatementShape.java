@@ -40,13 +40,14 @@ public record StatementShape(String sql, boolean whole) {
     }
 
     public static StatementShape of(WrittenSql written, Predicate<String> isInSchema) {
-        StatementShape shape = ofText(written.text(), isInSchema);
-        return new StatementShape(written.label() + shape.sql, shape.whole && !written.isCut());
+        StatementShape shape = ofText(written.text(), written.isCut(), isInSchema);
+        return new StatementShape(written.label() + shape.sql, shape.whole);
     }
 
-    static StatementShape ofText(String given, Predicate<String> isInSchema) {
-        boolean cut = given.length() > MAX_READ;
-        String sql = new Writer(cut ? given.substring(0, MAX_READ) : given, isInSchema).shape();
+    static StatementShape ofText(String given, boolean isCut, Predicate<String> isInSchema) {
+        boolean cut = isCut || given.length() > MAX_READ;
+        String start = given.substring(0, Math.min(given.length(), MAX_READ));
+        String sql = new Writer(ForeignConstants.emptied(start, cut, isInSchema), isInSchema).shape();
         boolean whole = !cut && sql.length() <= MAX_CHARACTERS;
         return new StatementShape(whole ? sql : shorten(sql), whole);
     }
@@ -114,7 +115,7 @@ public record StatementShape(String sql, boolean whole) {
             }
             if (constant) {
                 dropSign();
-                shape.append(isArray(first) ? "[?]" : "?");
+                shape.append('?');
             } else {
                 shape.append(text, first.start(), end.end());
             }
@@ -165,8 +166,8 @@ public record StatementShape(String sql, boolean whole) {
 
         private boolean isConstant(Token token) {
             return switch (token.kind()) {
-                case STRING -> afterDistinctFrom || !QuotedNames.precedesAnyName(before);
-                case QUOTED -> !names.isName(token) || isArray(token);
+                case STRING -> afterDistinctFrom || !names.isName(token, before);
+                case QUOTED -> !names.isName(token);
                 case PARAMETER -> !isCast(token); // a longer list renumbers all that follow it
                 case WORD -> CONSTANT_WORDS.stream().anyMatch(token::isWord) && beginsListedValue();
                 case OTHER -> (isNumber(token) && !isColumnNumber(token)) || isBlob(token);
@@ -177,11 +178,6 @@ public record StatementShape(String sql, boolean whole) {
         /** The lexer takes the type of PostgreSQL's {@code a::date} for a parameter. */
         private boolean isCast(Token token) {
             return text.startsWith("::", token.start() - 1);
-        }
-
-        /** The lexer takes the values of PostgreSQL's {@code ARRAY['a']} for a name. */
-        private boolean isArray(Token token) {
-            return text.charAt(token.start()) == '[' && before != null && before.isWord("ARRAY");
         }
 
         private boolean beginsListedValue() {
@@ -205,7 +201,8 @@ public record StatementShape(String sql, boolean whole) {
             if (last == null || byDepth != depth || !(last.isWord("BY") || last.isOther(','))) {
                 return false;
             }
-            Token next = new SqlLexer(text.substring(number.end())).next();
+            Token next =
+                    SqlLexer.tokens(text, number.end(), 1).stream().findFirst().orElse(null);
             boolean endsTerm = next == null
                     || next.kind() == Kind.SEMICOLON
                     || next.isOther(',')

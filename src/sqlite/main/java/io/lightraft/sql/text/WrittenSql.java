@@ -109,7 +109,7 @@ public record WrittenSql(Author author, String text, String sent) {
         String verb = SqlHead.of(text).verb();
         boolean isItself = verb.isEmpty() || verb.equals(SqlHead.of(sent).verb());
         return author != Author.STEP && isItself && !text.equals(sent)
-                ? Optional.of(StatementShape.ofText(sent, isInSchema))
+                ? Optional.of(StatementShape.ofText(sent, /* isCut= */ false, isInSchema))
                         .filter(StatementShape::whole)
                         .map(StatementShape::sql)
                 : Optional.empty();

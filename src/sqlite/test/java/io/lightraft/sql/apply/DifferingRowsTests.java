@@ -116,7 +116,7 @@ class DifferingRowsTests {
         assertThat(odd.runningHash()).isEqualTo(leader.runningHash());
         assertThat(itemsOf(odd)).isEqualTo("1a4 2b5 3c1");
         assertThat(odd.damage().takeSuspicion()).as("asks for a comparison").isTrue();
-        assertThat(odd.damage().differingRows()).get().asString().contains(row);
+        assertThat(odd.damage().differingRows()).get().asString().contains("(entry 4: a row of \"item\")");
         assertThat(Files.readAllLines(directory.resolve("odd.differing-rows"))).containsExactly(row);
         assertThat(leader.damage().differingRows()).isEmpty();
     }
@@ -127,7 +127,7 @@ class DifferingRowsTests {
         applyOnBoth(locked(rows().delete("item", 1)));
         odd.close();
         restart();
-        assertThat(odd.damage().differingRows()).get().asString().contains("\"stock\" = 6");
+        assertThat(odd.damage().differingRows()).get().asString().contains(": a row of \"item\")");
 
         odd.damage().dismissDifferingRows();
 
@@ -144,7 +144,7 @@ class DifferingRowsTests {
                 .containsExactly(DONE);
 
         assertThat(itemsOf(odd)).isEqualTo("3c1");
-        assertThat(odd.damage().differingRows()).get().asString().contains("\"id\" = 1 was missing");
+        assertThat(directory.resolve("odd.differing-rows")).content().contains("\"id\" = 1 was missing");
     }
 
     @Test

@@ -62,6 +62,15 @@ class StatementShapeTests {
                 "SELECT a = 1 OR a = 2 + b, b + a = 1 OR a = 2 ~ SELECT a = ? OR a = ? + b, b + a = ? OR a = ?",
                 "SELECT a = 1 OR a = 2 AND b ~ SELECT a = ? OR a = ? AND b",
                 "SELECT a BETWEEN 1 AND 2 AND b BETWEEN 3 AND 4 ~ SELECT a BETWEEN ? AND ? AND b BETWEEN ? AND ?",
+                "SELECT trim(BOTH ' ' FROM 'x'), extract(year FROM '2020') ~ SELECT trim(BOTH ? FROM ?), extract(year FROM ?)",
+                "SELECT ARRAY['x]y', 'z'], ARRAY [[1], [2]], a['k'], b[7] ~ SELECT ARRAY[?], ARRAY [?], a[?], b[?]",
+                "SELECT[a]FROM[t] WHERE b = ?::text[] ~ SELECT[a]FROM[t] WHERE b = ?::text[]",
+                "SELECT $$x y$$, $q$ $$ z$q$, E'x\\' y', a$b$c ~ SELECT ?, ?, ?, a$b$c",
+                "SELECT /* x /* y */ z */ a ~ SELECT a",
+                "SELECT /* x /* y */ a ~ SELECT a",
+                "INSERT INTO t VALUES(1, 'O'Hara', 'x') ~ INSERT INTO t VALUES(?, ?",
+                "VACUUM INTO 'x' ~ VACUUM INTO ?",
+                "CREATE FUNCTION f() AS 'x' ~ CREATE FUNCTION f() AS ?",
                 "SELECT 'left open ~ SELECT ?",
                 "SELECT [1], `2`, true, NULL ~ SELECT [1], `2`, true, NULL"
             })
