@@ -204,7 +204,10 @@ final class AutomaticStatistics {
         }
 
         void store() throws IOException {
-            if (replaced.isEmpty() && sampled.isEmpty()) {
+            SchemaCatalog catalog = readers.analyzer().schema().catalog();
+            if (replaced.isEmpty()
+                    && sampled.isEmpty()
+                    && stored.leftBehind(catalog).isEmpty()) {
                 return;
             }
             StoredStatistics latest = store.read(LOCAL);

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -72,7 +73,7 @@ record StatisticsStore(Reads reads, Writes writes, ReaderPool readers, ClusterCo
         if (catalog.find("sqlite_stat1") == null || catalog.find("sqlite_stat4") == null) {
             reload(options);
         }
-        List<Statement> statements = new ArrayList<>();
+        List<Statement> statements = new ArrayList<>(removingLeftBehind(before, catalog));
         statements.addAll(deleting("sqlite_stat1 WHERE tbl COLLATE NOCASE", replaced.keySet()));
         statements.addAll(deleting("sqlite_stat4 WHERE tbl COLLATE NOCASE", replaced.keySet()));
         statements.addAll(removing(before.without(replaced.keySet()).obsoleteReceipts()));
@@ -87,9 +88,32 @@ record StatisticsStore(Reads reads, Writes writes, ReaderPool readers, ClusterCo
         StoredStatistics stored = read(options);
         List<Statement> statements = new ArrayList<>(removing(stored.obsoleteReceipts()));
         stored.edits().stream().filter(row -> !edits.contains(row)).forEach(row -> statements.add(receipt(row)));
+        List<Statement> leftBehind =
+                removingLeftBehind(stored, readers.analyzer().schema().catalog());
+        statements.addAll(leftBehind);
         if (!statements.isEmpty()) {
             write(options, statements);
         }
+        if (!leftBehind.isEmpty()) {
+            reload(options);
+        }
+    }
+
+    private static List<Statement> removingLeftBehind(StoredStatistics stored, SchemaCatalog catalog) {
+        List<Statement> statements = new ArrayList<>();
+        Set<String> receipts = new HashSet<>();
+        stored.leftBehind(catalog).forEach((table, rows) -> {
+            for (IndexStatistics row : rows) {
+                for (String source : List.of("sqlite_stat1", "sqlite_stat4")) {
+                    String delete =
+                            "DELETE FROM " + source + " WHERE tbl = ? COLLATE NOCASE AND idx IS ? COLLATE NOCASE";
+                    statements.add(statement(delete, table, row.index()));
+                }
+                receipts.add(row.fingerprint(table));
+            }
+        });
+        statements.addAll(removing(receipts));
+        return statements;
     }
 
     private static List<Statement> removing(Set<String> receipts) {

@@ -2,6 +2,8 @@ package io.lightraft.sql;
 
 import io.lightraft.sql.IndexStatistics.Sample;
 import io.lightraft.sql.connection.Queries;
+import io.lightraft.sql.schema.SchemaCatalog;
+import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.table.StatisticsTables;
 import io.lightraft.sql.text.AsciiCase;
@@ -73,6 +75,25 @@ public record StoredStatistics(Map<String, List<IndexStatistics>> tables, Set<St
         Map<String, List<IndexStatistics>> others = new HashMap<>(tables);
         names.forEach(name -> others.remove(AsciiCase.lower(name)));
         return new StoredStatistics(others, receipts);
+    }
+
+    /**
+     * Returns the rows that a rename has left behind, by their table's former name. SQLite would still use their samples,
+     * which it finds by the name of the index.
+     */
+    Map<String, List<IndexStatistics>> leftBehind(SchemaCatalog catalog) {
+        Map<String, List<IndexStatistics>> found = new HashMap<>();
+        tables.forEach((table, rows) -> {
+            for (IndexStatistics row : rows) {
+                SchemaObject index = row.index() == null ? null : catalog.find(row.index());
+                boolean isOfOtherTable =
+                        index != null && !AsciiCase.lower(index.table()).equals(table);
+                if (isOfOtherTable || (catalog.find(table) == null && receipts.contains(row.fingerprint(table)))) {
+                    found.computeIfAbsent(table, name -> new ArrayList<>()).add(row);
+                }
+            }
+        });
+        return found;
     }
 
     boolean isEdited(String table) {

@@ -54,6 +54,25 @@ class StatisticsTests {
         return run("SELECT group_concat(idx || ': ' || stat, ', ' ORDER BY idx) FROM sqlite_stat1");
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 9})
+    void analyzeRemovesWhatARenameHasLeftBehindInASmallAndInALargeDatabase(int largeRows) throws IOException {
+        run("CREATE TABLE filler(a); CREATE TABLE swapped(a UNIQUE); INSERT INTO swapped VALUES(1)");
+        for (int i = 0; i < largeRows; i++) {
+            run("INSERT INTO filler VALUES(zeroblob(4000000))");
+        }
+        run("ANALYZE");
+        run("ALTER TABLE \"a t\" RENAME TO renamed; ALTER TABLE swapped RENAME TO \"a t\"");
+
+        run("ANALYZE renamed");
+
+        for (String source : List.of("sqlite_stat1", "sqlite_stat4")) {
+            assertThat(run("SELECT group_concat(DISTINCT tbl) FROM " + source + " WHERE idx NOTNULL"))
+                    .contains("renamed")
+                    .doesNotContain("a t", "swapped");
+        }
+    }
+
     @Test
     void optimizeAnalyzesATableOnceAndAgainAfterItGrewOrShrankTenfoldOrGotAnIndex() throws IOException {
         run("PRAGMA optimize");
