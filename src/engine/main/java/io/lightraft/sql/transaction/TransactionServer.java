@@ -94,6 +94,9 @@ public final class TransactionServer implements FileUser, AutoCloseable {
      */
     private static final Duration OUTCOME_LIFETIME = Duration.ofSeconds(60);
 
+    /** Longer than a busy client pauses between statements, and far from the time after which it loses the write lock. */
+    private static final Duration IDLE_HOLDER = Duration.ofMillis(250);
+
     private static final int MAX_OUTCOMES = 5_000;
 
     /** The heap that an open transaction takes besides its statements, mostly for its connection. */
@@ -199,7 +202,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
                 connections,
                 writer,
                 new GroupCommit(replicator, writer, checks, stats, new Pacing(this::countActive, clock), time),
-                new UnseenWrites(replicator, machine, peers, appenders),
+                new UnseenWrites(replicator, machine, peers, appenders, this::isLockHolderIdle),
                 new RecordServices(
                         rowLocks,
                         new SharedPlans(),
@@ -219,6 +222,14 @@ public final class TransactionServer implements FileUser, AutoCloseable {
                 Duration.ofMillis(limits.contendedIdleMillis() / 2),
                 minFreeBytes);
         overdue = new OverdueTransactions(services, limits);
+        watchdog.wal().letReadersPassWhile(services.unseen()::isLockHolderIdle);
+    }
+
+    private boolean isLockHolderIdle() {
+        long sinceNanos = time.nanoTime() - IDLE_HOLDER.toNanos();
+        return open.values().stream()
+                .anyMatch(
+                        served -> served.transaction.state().writeLock().isPresent() && served.isIdleSince(sinceNanos));
     }
 
     /** Returns the meter of the connections that run transactions. */

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -24,6 +25,8 @@ public final class WalGuard {
 
     /** A client's own timeout keeps the other three quarters for its work. */
     private static final int SHARE_OF_TIMEOUT = 4;
+
+    private static final long QUESTION_INTERVAL_MILLIS = 200;
 
     private static final OpenSnapshot UNKNOWN_READER = new OpenSnapshot(
             OpenSnapshot.Kind.QUERY,
@@ -43,12 +46,26 @@ public final class WalGuard {
 
     private volatile @Nullable Culprit culprit;
 
-    /** Guarded by this. */
+    private volatile BooleanSupplier isLockHolderIdle = () -> false;
+
+    /** The question to {@link #isLockHolderIdle} that is under way. Guarded by this, like the following fields. */
+    private @Nullable CompletableFuture<Boolean> question;
+
+    private long sinceQuestionMillis;
+    private boolean letsReadersPass;
     private boolean closed;
 
     WalGuard(WalRestart wal, Executor background) {
         this.wal = wal;
         this.background = background;
+    }
+
+    /**
+     * Sets who knows whether a transaction has the cluster's write lock, and has been idle for a while. Its client may be
+     * waiting for a read, and the log doesn't grow meanwhile. The question may block.
+     */
+    public void letReadersPassWhile(BooleanSupplier condition) {
+        isLockHolderIdle = condition;
     }
 
     /** Whether a new reader of this kind should {@linkplain #turnOf wait for its turn}. */
@@ -92,7 +109,8 @@ public final class WalGuard {
             attempt = null;
         }
         Phase phase = policy.tick(intervalMillis, wal.isDue(), open);
-        enter(phase);
+        followLockHolder(intervalMillis, phase);
+        enter(letsReadersPass ? Phase.OPEN : phase);
         if (phase == Phase.RESTARTING && attempt == null) {
             attempt = CompletableFuture.supplyAsync(wal::attempt, background).exceptionally(failure -> {
                 log.warn("Can't restart the write-ahead log", failure);
@@ -100,6 +118,21 @@ public final class WalGuard {
             });
         }
         blame(policy.overstayer().orElse(policy.hasUnknownReader() ? UNKNOWN_READER : null));
+    }
+
+    private void followLockHolder(long intervalMillis, Phase phase) {
+        sinceQuestionMillis += intervalMillis;
+        if (phase == Phase.OPEN) {
+            letsReadersPass = false;
+            question = null;
+        } else if (question != null && question.isDone()) {
+            letsReadersPass = question.join();
+            question = null;
+        } else if (question == null && sinceQuestionMillis >= QUESTION_INTERVAL_MILLIS) {
+            sinceQuestionMillis = 0;
+            question = CompletableFuture.supplyAsync(isLockHolderIdle::getAsBoolean, background)
+                    .exceptionally(failure -> false);
+        }
     }
 
     private void enter(Phase phase) {

@@ -2,6 +2,7 @@ package io.lightraft.sql.transaction.connection;
 
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Deadline;
+import io.lightraft.node.api.Leadership;
 import io.lightraft.node.api.PeerCalls;
 import io.lightraft.node.api.ReadPoint;
 import io.lightraft.node.api.ReplicaStatus;
@@ -17,7 +18,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -40,23 +43,32 @@ public final class UnseenWrites {
     /**
      * @param shownIndex the node's clients have seen no later entry
      * @param members if they differ, the asking node may not know of one that has seen more
+     * @param isLockHolderIdle see {@link #isLockHolderIdle}; null from the previous release
      */
-    private record Answer(long shownIndex, Set<NodeId> members) {}
+    private record Answer(
+            long shownIndex, Set<NodeId> members, @Nullable Boolean isLockHolderIdle) {}
 
     private final Replicator<?> replicator;
     private final SqliteStateMachine machine;
     private final PeerCalls peers;
     private final Executor threads;
+    private final BooleanSupplier isLockHolderIdleHere;
 
     /** The applied index when a brief wait last failed. Until that changes, others need not try. */
     private volatile long stuckAt = -1;
 
     /** @param peers sends requests to the path {@link #PATH} of another node */
-    public UnseenWrites(Replicator<?> replicator, SqliteStateMachine machine, PeerCalls peers, Executor threads) {
+    public UnseenWrites(
+            Replicator<?> replicator,
+            SqliteStateMachine machine,
+            PeerCalls peers,
+            Executor threads,
+            BooleanSupplier isLockHolderIdleHere) {
         this.replicator = replicator;
         this.machine = machine;
         this.peers = peers;
         this.threads = threads;
+        this.isLockHolderIdleHere = isLockHolderIdleHere;
     }
 
     /** Waits briefly for the pending entries, and returns whether they are applied. */
@@ -95,6 +107,16 @@ public final class UnseenWrites {
         } catch (RejectedExecutionException e) { // the node is shutting down
             return CompletableFuture.completedFuture(false);
         }
+    }
+
+    /** Asks the leader whether a transaction has the write lock, and waits for its client. No node sees a write then. */
+    public boolean isLockHolderIdle() {
+        Leadership leadership = replicator.leadership();
+        NodeId leader = leadership.leaderId();
+        if (leader == null || leadership.isLeader()) {
+            return isLockHolderIdleHere.getAsBoolean();
+        }
+        return ask(leader, Deadline.in(TIMEOUT)).map(Answer::isLockHolderIdle).orElse(false);
     }
 
     private static Duration shorter(Duration one, Duration other) {
@@ -139,7 +161,8 @@ public final class UnseenWrites {
                 status.ready() ? machine.shownIndex() : Long.MAX_VALUE,
                 status.members().stream()
                         .map(member -> member.member().nodeId())
-                        .collect(Collectors.toSet()));
+                        .collect(Collectors.toSet()),
+                isLockHolderIdleHere.getAsBoolean());
     }
 
     /** Answers another node. */
