@@ -3,13 +3,17 @@ package io.lightraft.sql.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** READ COMMITTED transactions lock rows of FTS5 tables, and other virtual tables as a whole. None of them fails. */
@@ -133,6 +137,68 @@ class VirtualTableLockTests {
 
         assertThat(leader.server.rowLocks().size()).isEqualTo(locks);
         assertThat(client.run("COMMIT").rows("SELECT v FROM t")).isEqualTo(values);
+    }
+
+    static Stream<Arguments> lockedRows() {
+        return Stream.of(
+                        "fts3(v)",
+                        "fts4(v)",
+                        "fts5(v)",
+                        "fts5(v, locale=1)",
+                        "rtree(id, v, high)",
+                        "rtree_i32(id, low, high, +v)")
+                .flatMap(module -> Stream.of(
+                                "SELECT v FROM t WHERE rowid = 1 FOR UPDATE",
+                                "SELECT rowid FROM t WHERE v + 0 < 2 FOR SHARE SKIP LOCKED",
+                                "SELECT t.v FROM n JOIN t ON t.rowid = n.rowid FOR UPDATE",
+                                "UPDATE n SET v = (SELECT v FROM t WHERE rowid = 1 FOR UPDATE)",
+                                "UPDATE t SET v = v WHERE rowid IN (SELECT rowid FROM t WHERE rowid = 1 FOR UPDATE)")
+                        .map(lock -> Arguments.of(module, lock)));
+    }
+
+    private Client holderOfRow1(String module, String lock) {
+        leader.create(
+                "CREATE VIRTUAL TABLE t USING " + module,
+                "CREATE TABLE n(v)",
+                "INSERT INTO n VALUES(0)",
+                module.startsWith("fts")
+                        ? "INSERT INTO t(v) VALUES(1), (2)"
+                        : "INSERT INTO t(v, high) VALUES(1, 99), (2, 99)");
+        return leader.client(BEGIN, lock, GIVE_UP_WRITE_LOCK);
+    }
+
+    @ParameterizedTest
+    @MethodSource("lockedRows")
+    void aWriteOfAnotherModeToALockedRowIsNotLost(String module, String lock) {
+        Client holder = holderOfRow1(module, lock);
+        Client other = leader.client("UPDATE t SET v = 7 WHERE rowid = 1");
+
+        List<String> answers = List.of(holder.ask("UPDATE t SET v = 5 WHERE rowid = 1"), holder.ask("COMMIT"));
+
+        assertThat(answers).anyMatch(answer -> answer.startsWith(Answer.CONFLICT));
+        assertThat(other.rows("SELECT CAST(v AS INT) FROM t WHERE rowid = 1")).isEqualTo("7");
+    }
+
+    @ParameterizedTest
+    @MethodSource("lockedRows")
+    void aLockedRowCanBeChangedByItsHolderWhileAnotherModeWritesElsewhere(String module, String lock) {
+        Client holder = holderOfRow1(module, lock);
+        Client other = leader.client(
+                lock.startsWith("UPDATE t") ? "INSERT INTO n VALUES(7)" : "UPDATE t SET v = 7 WHERE rowid = 2");
+
+        assertThat(holder.run("UPDATE t SET v = 5 WHERE rowid = 1").commit()).isEqualTo(Answer.OK);
+
+        assertThat(other.rows("SELECT CAST(v AS INT) FROM t WHERE rowid = 1")).isEqualTo("5");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"fts4(v, content='')", "fts5(v, content='')"})
+    void aRowOfAnIndexWithoutContentCanBeLocked(String module) {
+        leader.create("CREATE VIRTUAL TABLE t USING " + module, "INSERT INTO t(rowid, v) VALUES(1, 'word')");
+        Client holder = leader.client(BEGIN, SEARCH + " FOR UPDATE");
+        leader.client("INSERT INTO t(rowid, v) VALUES(2, 'other')");
+
+        assertThat(holder.commit()).isEqualTo(Answer.OK);
     }
 
     @ParameterizedTest

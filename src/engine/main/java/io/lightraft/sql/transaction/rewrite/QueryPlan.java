@@ -2,6 +2,7 @@ package io.lightraft.sql.transaction.rewrite;
 
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.text.Token;
 import io.lightraft.sql.transaction.lock.LockMode;
 import io.lightraft.sql.transaction.lock.LockSet;
 import java.util.ArrayList;
@@ -20,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record QueryPlan(
         SqlFragment query, List<Source> sources, boolean isKeyed, ParameterNames parameters, Optional<Outer> outer) {
+
+    private static final int ROWS_PER_CHECK = 512;
 
     /** A table whose rows are locked. */
     public record Source(TableShape table, String alias, LockMode mode, boolean skipsLocked) {}
@@ -91,6 +94,25 @@ public record QueryPlan(
         List<List<@Nullable Object>> rows = new ArrayList<>(result.rows().size());
         result.rows().forEach(row -> rows.add(row.subList(0, width)));
         return new StatementResult.Rows(result.columns().subList(0, width), rows);
+    }
+
+    /** Returns queries whose answers change if one of a source's rows in the result does. */
+    public List<Statement> checksOf(StatementResult.Rows result, int source, boolean withValues) {
+        TableShape table = sources.get(source).table;
+        StringBuilder columns = new StringBuilder(table.keyList(""));
+        for (String column : withValues ? table.storedColumns() : List.<String>of()) {
+            columns.append(", sha256(").append(Token.quoted(column)).append(')');
+        }
+        List<RowId> rows = rows(result, source);
+        List<Statement> checks = new ArrayList<>();
+        for (int start = 0; start < rows.size(); start += ROWS_PER_CHECK) {
+            List<@Nullable Object> keys = new ArrayList<>();
+            checks.add(SqlFragment.of("SELECT " + columns + " FROM main." + Token.quoted(table.name()) + " WHERE")
+                    .then(table.isAmong("", rows.subList(start, Math.min(rows.size(), start + ROWS_PER_CHECK)), keys))
+                    .then("ORDER BY 1")
+                    .bind(keys));
+        }
+        return checks;
     }
 
     /** Returns the whole statement, in which the SELECT finds only the rows of the query's result. */

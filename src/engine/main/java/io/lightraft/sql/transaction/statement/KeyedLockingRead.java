@@ -27,8 +27,11 @@ public record KeyedLockingRead(TransactionRecord record, Attempt.Request request
     public Outcome run(TransactionConnection reader, BooleanSupplier isCurrent)
             throws SQLException, TransactionLost, TransactionEndedException {
         record.inheritRowid(reader);
-        Optional<QueryPlan> planned =
-                record.planner(reader).query(request.text()).filter(plan -> plan.isKeyed() && !plan.skipsLocked());
+        Optional<QueryPlan> planned = record.planner(reader)
+                .query(request.text())
+                .filter(plan -> plan.isKeyed()
+                        && !plan.skipsLocked()
+                        && !plan.sources().get(0).table().isVirtual());
         Optional<List<@Nullable Object>> values =
                 planned.flatMap(plan -> plan.parameters().valuesOf(request.statement()));
         if (values.isEmpty() || !record.locker().hasRoomFor(1) || !isCurrent.getAsBoolean()) {

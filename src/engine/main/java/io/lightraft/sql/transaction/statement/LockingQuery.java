@@ -51,11 +51,22 @@ record LockingQuery(Attempt attempt, Statement statement, SqlText text) {
             return blocked.get();
         }
         attempt.locks.holdRequested(locks);
-        LockedRows.record(attempt.record, run.connection(), plan, rows);
+        List<Integer> undescribed = LockedRows.record(attempt.record, run.connection(), plan, rows);
+        Outcome outcome = runRest(plan, rows, values.get());
+        if (outcome instanceof Outcome.Done done && !(done.result() instanceof StatementResult.Failed)) {
+            for (int source : undescribed) {
+                LockedRows.addChecks(attempt, plan, rows, source);
+            }
+        }
+        return outcome;
+    }
+
+    private Outcome runRest(QueryPlan plan, StatementResult.Rows rows, List<@Nullable Object> values)
+            throws SQLException, TransactionLost, TransactionEndedException {
         if (plan.outer().isEmpty()) {
             return attempt.answer(plan.withoutKeys(rows));
         }
-        Statement rest = plan.restrictedTo(rows, values.get());
+        Statement rest = plan.restrictedTo(rows, values);
         return attempt.run(rest, SqlTexts.one(rest.sql()));
     }
 
