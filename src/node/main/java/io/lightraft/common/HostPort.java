@@ -56,7 +56,7 @@ public record HostPort(String host, int port) {
             return isIpv6(host);
         }
         return host.length() <= MAX_NAME_LENGTH
-                && host.matches("[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_-]+)*");
+                && host.matches("[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_-]++)*+");
     }
 
     private static boolean isIpv6(String host) {

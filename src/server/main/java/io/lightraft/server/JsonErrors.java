@@ -12,7 +12,7 @@ public final class JsonErrors {
     /** The parts of Jackson's messages that name its own classes and settings. */
     private static final Pattern INTERNALS = Pattern.compile(
             " \\((?:start marker at|for \\w+ starting at|bound as|not recognized as one since) .*"
-                    + "|, from `[^`]*`|: enable `.*|: not allowed as per `.*| \\(`JsonToken[^)]*\\)",
+                    + "|, from `[^`]*`|: enable `.*|: not allowed as per `.*| \\(`JsonToken[^()]*\\)",
             Pattern.DOTALL);
 
     private JsonErrors() {}

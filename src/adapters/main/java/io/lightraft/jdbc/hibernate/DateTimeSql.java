@@ -87,7 +87,7 @@ final class DateTimeSql {
 
     /** A text in apostrophes, a field made of one repeated letter, or punctuation. */
     private static final Pattern FORMAT_TOKEN =
-            Pattern.compile("'(?<quoted>(?:[^']|'')*)'|(?<letter>[a-zA-Z])\\k<letter>*|[^a-zA-Z']+");
+            Pattern.compile("'(?<quoted>(?:[^']++|''(?=[^']*+'))*+)'|(?<letter>[a-zA-Z])\\k<letter>*|[^a-zA-Z']+");
 
     private static final String MONTHS =
             "January,February,March,April,May,June,July,August,September,October,November,December";

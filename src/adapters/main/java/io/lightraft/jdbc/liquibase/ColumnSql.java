@@ -20,7 +20,7 @@ final class ColumnSql {
 
     private static final Pattern UNDEFINED_PROPERTY = Pattern.compile("\\$\\{(?<name>\\w+)}");
     private static final Pattern QUALIFIED_REFERENCE =
-            Pattern.compile("(?i)(\\bREFERENCES\\s+)(?:\\w+\\.|\"[^\"]+\"\\.)+");
+            Pattern.compile("(?i)(\\bREFERENCES\\s+)(?:\\w+\\.|\"[^\"]+\"\\.)++");
 
     private static final String GENERATED = "GENERATED ";
 

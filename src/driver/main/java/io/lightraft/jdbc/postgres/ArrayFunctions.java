@@ -29,7 +29,8 @@ import java.util.regex.Pattern;
 /** Translates the arrays of one statement, which are JSON. */
 final class ArrayFunctions {
     private static final Pattern ELEMENT = Pattern.compile(
-            "\\G\\s*(?:\"((?:[^\"\\\\]++|\\\\.)*+)\"|([^\",{}\\\\]+?))\\s*(?:,(?=.)|\\z)", Pattern.DOTALL);
+            "\\G\\s*+(?:\"((?:[^\"\\\\]++|\\\\.)*+)\"|((?:\\s*+[^\\s\",{}\\\\]++)++))\\s*+(?:,(?=.)|\\z)",
+            Pattern.DOTALL);
 
     private final Expressions expressions;
     private final Rewriter out;

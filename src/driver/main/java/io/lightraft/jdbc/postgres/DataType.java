@@ -155,7 +155,7 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
 
     /** Returns the type of the elements of an array type. */
     static DataType ofElements(String written) {
-        return of(written.replaceFirst("(?is)\\s*(\\[.*|\\sARRAY)$", ""));
+        return of(written.replaceFirst("(?is)(?<!\\s)(\\s*+\\[.*|\\s++ARRAY)$", ""));
     }
 
     /** Returns the type of a parameter's value, if it is one that SQLite would compute with differently. */

@@ -224,7 +224,7 @@ final class Enums {
     /** Renames a label in a column's default, and returns the SQL that renames it in a row. */
     private static String rename(Column column, RenamedLabel label) {
         String old = literal(label.oldLabel());
-        if (column.defaultValue().replaceAll("^\\(+|\\)+$", "").equals(old)) {
+        if (column.defaultValue().replaceAll("^\\(+|(?<!\\))\\)++$", "").equals(old)) {
             column.remove("DEFAULT");
             column.add("DEFAULT " + literal(label.newLabel()));
         }

@@ -9,11 +9,11 @@ import java.util.regex.Pattern;
 
 /** Lets SQL fail for a row. Outside triggers SQLite can't raise an error, but it quotes a JSON path that is not valid. */
 public final class Failures {
-    private static final Pattern RAISED = Pattern.compile("JSON path.*'SQLSTATE (\\w{5}): (.*)'");
+    private static final Pattern RAISED = Pattern.compile("(?s)\\A(?>.*?JSON path)(?>.*?'SQLSTATE (\\w{5}): )(.*)'");
 
     /** Stored views and indexes have this text of {@link Casts}, so it can't name its state. */
-    private static final Pattern FAILED_CAST =
-            Pattern.compile("(?s)JSON path.*?'(Cannot cast .* to ([^.]+)\\. Correct that value)'");
+    private static final Pattern FAILED_CAST = Pattern.compile(
+            "(?s)\\A(?>.*?JSON path)(?>.*?'(?=Cannot cast ))(.* to ([^.]{1,200})\\. Correct that value)'");
 
     private Failures() {}
 

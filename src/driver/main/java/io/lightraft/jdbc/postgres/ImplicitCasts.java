@@ -104,7 +104,7 @@ final class ImplicitCasts {
             if (value.bare() instanceof Literal text
                     && text.kind() == Literal.Kind.TEXT
                     && Casts.isNumber(text.value())) {
-                Literal.Kind kind = text.value().matches(".*[.eE].*") ? Literal.Kind.DECIMAL : Literal.Kind.INTEGER;
+                Literal.Kind kind = text.value().matches("(?s).*[.eE].*") ? Literal.Kind.DECIMAL : Literal.Kind.INTEGER;
                 Literal number = new Literal(value.span(), kind, text.value().strip());
                 sent.replace(value, SentValues.inParentheses(value, number), quoted -> "(" + text.value() + ")");
             }

@@ -138,7 +138,7 @@ final class Indexes {
 
     /** Drops the operator class and the place of NULL. */
     private static String term(Cursor item) {
-        String term = item.until("ASC", "DESC", "NULLS").replaceFirst("(?i)\\s+[\\w.]+_ops$", "");
+        String term = item.until("ASC", "DESC", "NULLS").replaceFirst("(?i)(?<!\\s)\\s++[\\w.]+_ops$", "");
         return item.accept("DESC") ? term + " DESC" : term;
     }
 

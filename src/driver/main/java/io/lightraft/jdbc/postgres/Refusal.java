@@ -36,7 +36,7 @@ public final class Refusal extends SQLFeatureNotSupportedException {
     static Refusal at(Tokens tokens, Range range, String advice, String sql) {
         String construct = tokens.source(range);
         int position = tokens.end(range.last()) - construct.length();
-        return new Refusal(construct.replaceFirst("\\s*\\($", ""), advice, sql, position);
+        return new Refusal(construct.replaceFirst("(?<!\\s)\\s*+\\($", ""), advice, sql, position);
     }
 
     /** Counts the line in a longer text: the statement, or the script that has the statement. */

@@ -83,7 +83,7 @@ final class RowErrors {
     /** NULL divided by zero is NULL, as in the average of no rows. */
     private void guardDivisor(Expression whole, Expression dividend, Expression divisor) throws SQLException {
         boolean isNeverZero = divisor.bare() instanceof Literal number
-                ? number.value().matches(".*[1-9].*")
+                ? number.value().matches("(?s).*[1-9].*")
                 : divisor.bare() instanceof Call call
                         && call.function().equals("NULLIF")
                         && call.arguments().size() == 2

@@ -144,7 +144,7 @@ public final class SqliteAlterTable {
         if (action.accept("TYPE")) {
             String type = action.rest();
             // An INTEGER key has 64 bits already, and would not be generated under another name.
-            boolean staysRowid = table.isRowid(column) && type.matches("(?i).*INT.*");
+            boolean staysRowid = table.isRowid(column) && type.matches("(?is).*INT.*");
             change.redeclare(column, staysRowid ? column.type() : type);
         } else if (action.accept("ADD AUTOINCREMENT")) {
             if (!List.of(column).containsAll(table.primaryKey())) {

@@ -146,7 +146,7 @@ final class TableEdit {
         if (constraint.defers() && !constraint.isForeignKey()) {
             throw new Refusal(constraint.sql(), "Only a foreign key can be deferred.");
         }
-        String sql = kept.toString().replaceFirst("(?i)(?<!DEFERRABLE)\\s+INITIALLY\\s+DEFERRED", " DEFERRABLE$0");
+        String sql = kept.toString().replaceFirst("(?i)(?<!DEFERRABLE|\\s)\\s++INITIALLY\\s+DEFERRED", " DEFERRABLE$0");
         return tables.expression(sql, table).sql();
     }
 

@@ -38,7 +38,7 @@ public final class ConnectionUrl {
     private static final Pattern MISPLACED_SECRET = Pattern.compile("(?i).(password|pass|pwd|token)\\s*=");
 
     /** As in {@code ann:why?not@host}: the {@code @} comes before any {@code =}, so the {@code ?} begins no query. */
-    private static final Pattern LOGIN_WITH_QUESTION_MARK = Pattern.compile("[^=]*\\?[^=]*@.*");
+    private static final Pattern LOGIN_WITH_QUESTION_MARK = Pattern.compile("(?s)[^=?]*+\\?[^=@]*+@.*");
 
     private static final Pattern SECRET_WITHOUT_EQUALS = Pattern.compile("(?i)(password|token)\\W");
 

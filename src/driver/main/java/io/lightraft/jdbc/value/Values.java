@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class Values {
 
     private static final Pattern INTEGER = Pattern.compile("\\s*([+-]?\\d+)");
-    private static final Pattern REAL = Pattern.compile("\\s*([+-]?(?:\\d+\\.?\\d*|\\.\\d+)(?:[eE][+-]?\\d+)?)");
+    private static final Pattern REAL = Pattern.compile("\\s*([+-]?(?:\\d++\\.?+\\d*+|\\.\\d+)(?:[eE][+-]?\\d+)?)");
 
     /** How many significant digits SQLite shows of a real number. */
     private static final MathContext DIGITS = new MathContext(17);

@@ -35,13 +35,13 @@ enum TargetKind {
             return TEXT;
         } else if (type.matches("bool(ean)?|bit(\\(1\\))?")) {
             return BOOLEAN;
-        } else if (type.matches(".*(blob|bytea|binary).*")) {
+        } else if (type.matches("(?s).*(blob|bytea|binary).*")) {
             return BYTES;
-        } else if (type.matches(".*int(eger|\\d+)?\\b.*|.*serial")) {
+        } else if (type.matches("(?s).*int(eger|\\d+)?\\b.*|.*serial")) {
             return INTEGER;
-        } else if (type.matches(".*(real|floa|doub|dec|num|money).*")) {
+        } else if (type.matches("(?s).*(real|floa|doub|dec|num|money).*")) {
             return DECIMAL;
-        } else if (type.matches(".*(timestamp|datetime).*")) {
+        } else if (type.matches("(?s).*(timestamp|datetime).*")) {
             return TIMESTAMP;
         } else if (type.contains("date")) {
             return DATE;

@@ -85,7 +85,7 @@ final class Migrations {
         }
         String query = "SELECT version FROM " + FLYWAY + " WHERE success AND version NOT NULL";
         return Queries.list(copy, query, row -> row.getString(1)).stream()
-                .filter(version -> version.matches("\\d+(\\.\\d+)*"))
+                .filter(version -> version.matches("\\d++(\\.\\d++)*+"))
                 .max((one, other) -> Arrays.compare(parts(one), parts(other)));
     }
 

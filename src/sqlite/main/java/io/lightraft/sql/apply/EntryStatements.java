@@ -16,7 +16,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the next entry of a {@link DetachedState} statement by statement, to show what each one did. */
@@ -41,9 +40,8 @@ public final class EntryStatements {
     }
 
     /** The part of an import's INSERT that follows the quoted names of its table and columns. */
-    private static final Pattern IMPORT_SELECT = Pattern.compile("(?s) SELECT [^\"]*$");
-
     private final SqliteStateMachine machine;
+
     private final OpenDatabase database;
 
     EntryStatements(SqliteStateMachine machine) {
@@ -59,7 +57,8 @@ public final class EntryStatements {
         }
         for (ImportStep step : rows.steps()) {
             if (step.kind() == ImportStep.Kind.INSERT) {
-                String into = IMPORT_SELECT.matcher(step.sql()).replaceFirst("");
+                int select = step.sql().indexOf(" SELECT ", step.sql().lastIndexOf('"') + 1);
+                String into = select < 0 ? step.sql() : step.sql().substring(0, select);
                 listener.accept(
                         Statement.of("/* import */ " + into),
                         new StatementResult.Changed(step.last() - step.first() + 1, 0));

@@ -36,7 +36,7 @@ public record AlterConstraint(Optional<String> database, String table, Action ac
 
     public record DropNotNull(String column) implements Action {}
 
-    private static final Pattern COMMENT = Pattern.compile("--[^\\n]*|(/\\*.*?\\*/)", Pattern.DOTALL);
+    private static final Pattern COMMENT = Pattern.compile("--[^\\n]*|(/\\*.*?\\*/)|/\\*.*", Pattern.DOTALL);
 
     /** Returns empty for any other statement, and for one that no release of SQLite can parse. */
     public static Optional<AlterConstraint> of(String sql) {

@@ -30,9 +30,11 @@ public record WrittenSql(Author author, String text, String sent) {
 
     private static final String CUT = "…";
 
-    private static final Pattern DRIVERS_COMMENT = Pattern.compile(
-            " /\\*schema [^/]*\\*/| /\\* nested \\*/"
-                    + "| /\\*lock_timeout \\d+\\*/ |/\\*(?:(?<own>driver)|(?<kind>written|step of) (?<text>.*?) )\\*/",
+    /** Its last two alternatives take any other comment as a whole, so that no search begins within one. */
+    private static final Pattern COMMENT = Pattern.compile(
+            " /\\*schema [^/]*\\*/| /\\* nested \\*/| /\\*lock_timeout \\d+\\*/ |/\\*(?<own>driver)\\*/"
+                    + "|/\\*(?<kind>written|step of) (?<text>(?:[^* ]++|\\*(?!/)| (?!\\*/))*+) \\*/"
+                    + "|(?<other>/\\*.*?(?:\\*/|\\z)|--[^\\n]*+)",
             Pattern.DOTALL);
 
     private static final Pattern ESCAPE = Pattern.compile("\\\\(.)", Pattern.DOTALL);
@@ -51,12 +53,14 @@ public record WrittenSql(Author author, String text, String sent) {
         if (first == null || end - first.end() < DRIVER_LABEL.length()) {
             return new WrittenSql(Author.APPLICATION, sql, sql);
         }
-        Matcher comment = DRIVERS_COMMENT.matcher(sql.substring(first.end(), end));
+        Matcher comment = COMMENT.matcher(sql.substring(first.end(), end));
         Author author = Author.APPLICATION;
         Optional<String> written = Optional.empty();
         StringBuilder sent = new StringBuilder(sql.length()).append(sql, 0, first.end());
         while (comment.find()) {
-            if (comment.group("own") != null) {
+            if (comment.group("other") != null) {
+                continue;
+            } else if (comment.group("own") != null) {
                 author = Author.DRIVER;
             } else if (comment.group("kind") != null) {
                 author = comment.group("kind").equals("written") ? Author.APPLICATION : Author.STEP;
@@ -75,7 +79,7 @@ public record WrittenSql(Author author, String text, String sent) {
 
     /** Returns a statement without the comment that says whose it is, which makes it longer than its client wrote it. */
     public static String withoutNote(String sql) {
-        Matcher comment = DRIVERS_COMMENT.matcher(sql);
+        Matcher comment = COMMENT.matcher(sql);
         List<Token> start = SqlLexer.tokens(sql, 0, 2);
         if (start.size() == 2) {
             int gapStart = start.get(0).end();

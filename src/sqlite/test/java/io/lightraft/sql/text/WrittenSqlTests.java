@@ -2,6 +2,7 @@ package io.lightraft.sql.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,6 +29,18 @@ class WrittenSqlTests {
         String sql = "UPDATE /* monthly run */ item /*driver*/ SET a = '/*written x */'";
         assertThat(WrittenSql.of(sql)).isEqualTo(new WrittenSql(WrittenSql.Author.APPLICATION, sql, sql));
         assertThat(WrittenSql.withoutNote(sql)).isEqualTo(sql);
+    }
+
+    /** A search that began again at each mark would take hours. */
+    @ParameterizedTest
+    @ValueSource(strings = {"/*written ", "/*step of ", " /*schema ", "/*lock_timeout 1", "* ", "-- "})
+    void aLongCommentWithTheDriversMarksIsReadOnce(String mark) {
+        for (String start : List.of("/* ", "/*written ", "-- ")) {
+            String sql = "SELECT " + start + mark.repeat(100_000) + "x*/\n1";
+
+            assertThat(WrittenSql.of(sql).text()).isEqualTo(sql);
+            assertThat(WrittenSql.withoutNote(sql)).isEqualTo(sql);
+        }
     }
 
     @Test
