@@ -93,6 +93,9 @@ class TransactionsEndpointTests {
         assertThat(post(endpoint, "vacuum", "{}").body()).contains("\"done\":\"vacuum\"");
         assertThat(post(endpoint, "vacuum", "{\"timeout\": \"20m\"}").body()).contains("\"done\":\"vacuum\"");
         assertThat(post(endpoint, "vacuum", "{\"timeout\": \"-1s\"}").body()).contains("must be positive");
+        assertThat(post(endpoint, "vacuum", "{\"dryRun\": true}").statusCode()).isEqualTo(400);
+        assertThat(post(endpoint, "vacuum?dryRun=true", "{}").statusCode()).isEqualTo(400);
+        assertThat(post(endpoint, "vacuum", "{\"nodeId\": 1}").body()).contains("takes no nodeId");
     }
 
     private String get(URI endpoint, String report) throws Exception {

@@ -31,6 +31,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.EndpointFilter;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
+import org.springframework.boot.actuate.endpoint.invoke.OperationInvokerAdvisor;
 import org.springframework.boot.actuate.endpoint.jmx.ExposableJmxEndpoint;
 import org.springframework.boot.actuate.endpoint.web.ExposableWebEndpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -89,6 +90,11 @@ public class LightraftActuatorAutoConfiguration extends ActuatorConfiguration {
     @Bean
     LightraftEndpoint lightraftEndpoint(EmbeddedNode node) {
         return new LightraftEndpoint(node);
+    }
+
+    @Bean
+    OperationInvokerAdvisor lightraftKnownArguments() {
+        return new KnownArguments();
     }
 
     @Bean
