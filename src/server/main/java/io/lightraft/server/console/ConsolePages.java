@@ -3,6 +3,7 @@ package io.lightraft.server.console;
 import io.lightraft.server.access.Route;
 import io.lightraft.server.access.UserRole;
 import io.lightraft.server.parameter.Parameters;
+import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -77,7 +78,7 @@ public final class ConsolePages {
         return List.of(
                 new Route("/", UserRole.ANYBODY, redirect, ConsolePages::wantsHtml),
                 new Route("/console", UserRole.ANYBODY, redirect),
-                new Route(PATH + "*", UserRole.ANYBODY, Parameters.NONE.checkedBefore(this::serve)));
+                new Route(PATH + "*", UserRole.ANYBODY, this::serve));
     }
 
     /** Whether the request comes from a browser. Browsers ask for HTML, programs don't. */
@@ -99,7 +100,7 @@ public final class ConsolePages {
         response.setHeader("Cache-Control", "no-store");
     }
 
-    private void serve(HttpServletRequest request, HttpServletResponse response) throws IOException {
+    private void serve(HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
         if (!isRead(request)) {
             response.setHeader("Allow", "GET, HEAD");
             response.setStatus(HttpServletResponse.SC_METHOD_NOT_ALLOWED);
@@ -112,7 +113,7 @@ public final class ConsolePages {
         if (file == null) {
             response.setStatus(HttpServletResponse.SC_NOT_FOUND);
         } else {
-            file.send(request, response);
+            Parameters.NONE.checkedBefore(file::send).handleRequest(request, response);
         }
     }
 
