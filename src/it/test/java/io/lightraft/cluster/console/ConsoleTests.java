@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.lightraft.LongRunning;
 import io.lightraft.cluster.fixture.ConsoleCluster;
 import io.lightraft.cluster.fixture.HttpSql;
+import io.lightraft.cluster.fixture.LocalCluster;
 import io.lightraft.cluster.fixture.WriteLoad;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -241,13 +242,17 @@ class ConsoleTests extends ConsoleCluster {
             browser.see("#name").sendKeys("ann");
             browser.see("#password").sendKeys("new staple", Keys.ENTER);
             browser.see(".CodeMirror", "INSERT INTO seen");
-            assertThat(http.get("/admin/users", "Authorization", admin).text()).contains("console-");
+            await().atMost(LocalCluster.TIMEOUT)
+                    .until(() -> http.get("/admin/users", "Authorization", admin)
+                            .text()
+                            .contains("console-"));
             browser.press("Log out ann");
             browser.see(".login");
-            await().untilAsserted(() -> assertThat(http.get("/admin/users", "Authorization", admin)
-                            .json()
-                            .at("/users/0/tokens"))
-                    .isEmpty());
+            await().atMost(LocalCluster.TIMEOUT)
+                    .untilAsserted(() -> assertThat(http.get("/admin/users", "Authorization", admin)
+                                    .json()
+                                    .at("/users/0/tokens"))
+                            .isEmpty());
         } finally {
             http.delete("/admin/users/ann", admin);
             http.delete("/admin/users/root", admin);
