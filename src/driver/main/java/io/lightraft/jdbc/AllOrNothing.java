@@ -29,13 +29,12 @@ final class AllOrNothing {
     }
 
     private static void inTransaction(DriverSession session, Work work) throws SQLException {
-        session.setAutoCommit(false);
+        session.modes.enter(TransactionModes.Block.IMPLICIT);
         try {
             work.run();
             session.commit();
         } finally {
             session.rollback(); // does nothing after the commit
-            session.setAutoCommit(true);
         }
     }
 

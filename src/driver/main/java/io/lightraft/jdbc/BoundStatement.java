@@ -16,13 +16,15 @@ import org.jspecify.annotations.Nullable;
  * A statement with its parameter values.
  *
  * @param values a Long, Double, String, byte[] or null for each parameter
+ * @param unbound the program's values for a text of several statements, each of which is bound when its turn comes
  * @param rewriting what has made it, or null if it doesn't depend on the schema
  */
 record BoundStatement(
         ParsedSql parsed,
         List<@Nullable Object> values,
         @Nullable Rewriting rewriting,
-        Attribution attribution) {
+        Attribution attribution,
+        List<Argument> unbound) {
 
     /** Makes the statement from the program's again, for the schema as it is known now. */
     interface Rewriting {
@@ -30,7 +32,7 @@ record BoundStatement(
     }
 
     BoundStatement(ParsedSql parsed, List<@Nullable Object> values) {
-        this(parsed, values, null, Attribution.of(parsed.text()));
+        this(parsed, values, null, Attribution.of(parsed.text()), List.of());
     }
 
     BoundStatement(String sql, List<@Nullable Object> values) {
@@ -43,7 +45,7 @@ record BoundStatement(
 
     /** Creates a statement that the driver sends for itself. */
     static BoundStatement ofDriver(String sql, @Nullable Object... values) {
-        return new BoundStatement(ParsedSql.of(sql), Arrays.asList(values), null, Attribution.DRIVER);
+        return new BoundStatement(ParsedSql.of(sql), Arrays.asList(values), null, Attribution.DRIVER, List.of());
     }
 
     String sql() {
@@ -61,15 +63,21 @@ record BoundStatement(
 
     /** Returns a statement with the same values, and a text that the driver may have rewritten. */
     BoundStatement withSql(String sql) {
-        return sql.equals(sql()) ? this : new BoundStatement(ParsedSql.of(sql), values, rewriting, attribution);
+        return sql.equals(sql())
+                ? this
+                : new BoundStatement(ParsedSql.of(sql), values, rewriting, attribution, unbound);
     }
 
     BoundStatement rewrittenBy(Rewriting original) {
-        return new BoundStatement(parsed, values, original, attribution);
+        return new BoundStatement(parsed, values, original, attribution, unbound);
     }
 
     BoundStatement attributed(Attribution source) {
-        return new BoundStatement(parsed, values, rewriting, source);
+        return new BoundStatement(parsed, values, rewriting, source, unbound);
+    }
+
+    BoundStatement toBeBoundTo(List<Argument> given) {
+        return new BoundStatement(parsed, values, rewriting, attribution, given);
     }
 
     BoundStatement withoutLock() {

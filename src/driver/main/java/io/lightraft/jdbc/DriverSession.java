@@ -34,6 +34,7 @@ final class DriverSession {
 
     final Sender sender;
     final Transaction transaction;
+    final TransactionModes modes;
     final TableKeys tableKeys;
     private final DeadlockResolver deadlocks;
     private final TransactionStarter starter;
@@ -42,8 +43,6 @@ final class DriverSession {
     private final LeaseRenewal lease;
     private final boolean keepsLockingClauses;
     private final boolean readsAreCurrent;
-    private volatile boolean autoCommit = true;
-    private boolean readOnly;
     private int timeoutMillis;
     private volatile boolean closed;
 
@@ -51,7 +50,11 @@ final class DriverSession {
         sender = new Sender(url);
         unread = new UnreadResults(sender);
         tableKeys = new TableKeys(url.cluster().hosts());
-        transaction = new Transaction(tableKeys::transactionEnded);
+        modes = new TransactionModes(sender.isolation(), sender::setIsolation);
+        transaction = new Transaction(() -> {
+            tableKeys.transactionEnded();
+            modes.transactionEnded();
+        });
         deferredCommit = new DeferredCommit(lock, sender);
         lease = new LeaseRenewal(lock, transaction, this::renewLease);
         keepsLockingClauses = url.isReadCommitted();
@@ -110,6 +113,8 @@ final class DriverSession {
      */
     Outcome execute(BoundStatement statement, int rows, Call call) throws SQLException {
         SqlKind kind = statement.kind();
+        boolean autoCommit = isAutoCommit();
+        boolean readOnly = isReadOnly();
         if (kind != SqlKind.LOCKING_READ || keepsLockingClauses) {
             // BEGIN READONLY would keep one snapshot, where READ COMMITTED promises each query its own.
             boolean standsAlone = kind == SqlKind.READ && readOnly && isReadCommitted() && readsAreCurrent;
@@ -173,7 +178,7 @@ final class DriverSession {
 
     /** Runs one of the driver's own queries, without beginning a transaction. */
     Rows query(BoundStatement query, Call call) throws SQLException {
-        if (!autoCommit && !readOnly && !isReadCommitted()) {
+        if (!isAutoCommit() && !isReadOnly() && !isReadCommitted()) {
             sender.stream().preferLeader(); // the transaction that follows could no longer move there
         }
         Rows rows = execute(query, query.kind(), Rows.ALL, call, false).rows();
@@ -182,7 +187,7 @@ final class DriverSession {
 
     /** Sends BEGIN together with the steps, and returns the reply, positioned at the first of those steps. */
     ReplyReader begin(List<Step> steps, ParsedSql firstSql, Call call) throws SQLException {
-        return starter.begin(steps, firstSql, readOnly, call);
+        return starter.begin(steps, firstSql, isReadOnly(), call);
     }
 
     /**
@@ -198,7 +203,7 @@ final class DriverSession {
         throwIfTransactionLost(); // the stream may have broken meanwhile
         deferredCommit.statementFollows();
         transaction.willRun(kind);
-        if (kind != SqlKind.READ && !readOnly) {
+        if (kind != SqlKind.READ && !isReadOnly()) {
             deadlocks.mayWait();
         }
     }
@@ -254,40 +259,33 @@ final class DriverSession {
     }
 
     boolean isAutoCommit() {
-        return autoCommit;
-    }
-
-    void setAutoCommit(boolean on) throws SQLException {
-        if (on && !autoCommit) {
-            commit();
-        }
-        autoCommit = on;
+        return modes.commitsEachStatement();
     }
 
     boolean isReadOnly() {
-        return readOnly;
+        return modes.isReadOnly();
     }
 
     void setReadOnly(boolean on) throws SQLException {
-        if (on != readOnly && transaction.state() != State.NONE) {
+        if (on != modes.readOnlyFlag() && transaction.state() != State.NONE) {
             throw new SQLException(
                     "Cannot change the read-only mode inside a transaction. Commit or roll back first.",
                     SqlStates.ACTIVE_TRANSACTION);
         }
-        readOnly = on;
+        modes.setReadOnlyFlag(on);
     }
 
     boolean isReadCommitted() {
         return sender.isolation() == Isolation.READ_COMMITTED;
     }
 
-    void setIsolation(Isolation isolation) throws SQLException {
+    void setIsolation(int level, Isolation isolation) throws SQLException {
         if (isolation != sender.isolation() && transaction.state() != State.NONE) {
             throw new SQLException(
                     "Cannot change the isolation level inside a transaction. Commit or roll back first.",
                     SqlStates.ACTIVE_TRANSACTION);
         }
-        sender.setIsolation(isolation);
+        modes.setIsolation(level, isolation);
     }
 
     int timeoutMillis() {

@@ -62,13 +62,13 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     /** Present with {@code compatibility=postgresql-15}. */
     final Optional<Compatibility> compatibility;
 
+    final Optional<PostgresTransactions> transactions;
+
     private final Map<SchemaNames.Level, SchemaNames.Selection> selected = new ConcurrentHashMap<>();
-    private int isolation;
     private int savepoints;
 
     private LightraftConnection(ConnectionUrl url) {
         this.url = url;
-        this.isolation = defaultIsolation();
         this.session = new DriverSession(url);
         this.sequences = SequenceTables.of(url.cluster().hosts());
         this.origins = new ColumnOrigins(
@@ -83,6 +83,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
                         new SessionVariables(url.zone(), url.isOn(Property.FOREIGN_KEYS), session.transaction::number)))
                 : Optional.empty();
         compatibility.ifPresent(option -> option.variables.nameDefaultSchema(url.get(Property.CURRENT_SCHEMA)));
+        this.transactions = compatibility.map(present -> new PostgresTransactions(session));
         this.forms = new ColumnForms(types, compatibility, session.tableKeys, dateTimes);
     }
 
@@ -236,18 +237,21 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     @Override
     public void setAutoCommit(boolean on) throws SQLException {
         checkOpen();
-        session.setAutoCommit(on);
+        if (on && !getAutoCommit()) {
+            commit();
+        }
+        session.modes.setAutoCommitFlag(on);
     }
 
     @Override
     public boolean getAutoCommit() throws SQLException {
         checkOpen();
-        return session.isAutoCommit();
+        return session.modes.autoCommitFlag();
     }
 
     private void checkTransaction() throws SQLException {
         checkOpen();
-        if (session.isAutoCommit()) {
+        if (session.modes.autoCommitFlag()) {
             throw new SQLException(
                     "Not allowed in auto-commit mode. Call setAutoCommit(false) first.",
                     SqlStates.INVALID_TRANSACTION_STATE);
@@ -257,7 +261,11 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     @Override
     public void commit() throws SQLException {
         checkTransaction();
-        session.commit();
+        if (transactions.isPresent()) {
+            transactions.get().commit();
+        } else {
+            session.commit();
+        }
     }
 
     @Override
@@ -274,7 +282,10 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     }
 
     private void run(String sql) throws SQLException {
-        session.execute(new BoundStatement(sql), 0, session.call(0));
+        try (Statement statement = createStatement()) {
+            statement.setEscapeProcessing(false);
+            statement.execute(sql);
+        }
     }
 
     @Override
@@ -298,7 +309,6 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     @Override
     public void rollback(Savepoint savepoint) throws SQLException {
         run("ROLLBACK TO " + sql(savepoint));
-        session.tableKeys.partlyRolledBack();
     }
 
     @Override
@@ -368,7 +378,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     @Override
     public boolean isReadOnly() throws SQLException {
         checkOpen();
-        return session.isReadOnly();
+        return session.modes.readOnlyFlag();
     }
 
     @Override
@@ -378,12 +388,12 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
 
     @Override
     public boolean listsSequencesAsTables() {
-        return compatibility.isEmpty() || compatibility.get().variables.listsSequencesAsTables();
+        return compatibility.isEmpty() || compatibility.get().variables.servesLiquibase();
     }
 
     @Override
     public int defaultIsolation() {
-        return url.isReadCommitted() ? TRANSACTION_READ_COMMITTED : TRANSACTION_SERIALIZABLE;
+        return Isolation.of(url).level();
     }
 
     /** Unless the URL allows READ COMMITTED, every level gives serializable transactions: programs depend on that. */
@@ -396,14 +406,13 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
                 && level != TRANSACTION_SERIALIZABLE) {
             throw new SQLException("Invalid transaction isolation level: " + level + ".", SqlStates.INVALID_ARGUMENT);
         }
-        session.setIsolation(level > TRANSACTION_READ_COMMITTED ? Isolation.SERIALIZABLE : Isolation.of(url));
-        isolation = level;
+        session.setIsolation(level, url.isReadCommitted() ? Isolation.of(level) : Isolation.SERIALIZABLE);
     }
 
     @Override
     public int getTransactionIsolation() throws SQLException {
         checkOpen();
-        return isolation;
+        return session.modes.current().level();
     }
 
     @Override

@@ -82,7 +82,21 @@ final class LightraftPreparedStatement extends LightraftStatement implements Pre
             }
             given.add(argument);
         }
-        return connection.forms.bind(sql, given, this::querySchema).attributed(attribution);
+        if (connection.transactions.isEmpty()) {
+            return connection.forms.bind(sql, given, this::querySchema).attributed(attribution);
+        } else if (given.isEmpty() || sql.statements().size() > 1) {
+            return new BoundStatement(sql, List.of()).attributed(attribution).toBeBoundTo(given);
+        }
+        PostgresTransactions transactions = connection.transactions.get();
+        try {
+            transactions.beforeStatement();
+            return connection.forms.bind(sql, given, this::querySchema).attributed(attribution);
+        } catch (SQLException e) { // PostgreSQL's server would have refused the statement or its values
+            if (!isProbe(sql)) {
+                transactions.failed(e);
+            }
+            throw e;
+        }
     }
 
     @Override

@@ -2,11 +2,13 @@ package io.lightraft.jdbc;
 
 import io.lightraft.jdbc.GeneratedKeys.Executed;
 import io.lightraft.jdbc.base.PlainStatement;
+import io.lightraft.jdbc.base.Unsupported;
 import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.metadata.ColumnsMetaData;
 import io.lightraft.jdbc.metadata.ColumnsMetaData.Origin;
 import io.lightraft.jdbc.postgres.Refusal;
 import io.lightraft.jdbc.postgres.Untranslated;
+import io.lightraft.jdbc.syntax.Dialect;
 import io.lightraft.jdbc.text.Insert;
 import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.text.SqlKind;
@@ -36,6 +38,8 @@ class LightraftStatement extends PlainStatement {
     /** JDBC's update count for a result set, and for the end of the results. */
     private static final long NO_UPDATE_COUNT = -1;
 
+    private record Result(Outcome outcome, Origin origin) {}
+
     final LightraftConnection connection;
     final List<BoundStatement> batch = new ArrayList<>();
     private final boolean scrolls;
@@ -48,7 +52,7 @@ class LightraftStatement extends PlainStatement {
     private long changedRows;
 
     /** The outcomes not yet handed to the program, when one SQL string had several statements. */
-    private final Deque<Outcome> more = new ArrayDeque<>();
+    private final Deque<Result> more = new ArrayDeque<>();
 
     /** The open result sets of the last run: the current one, and those that {@link #getMoreResults} has kept. */
     private final Queue<LightraftResultSet> openResults = new ConcurrentLinkedQueue<>();
@@ -89,6 +93,36 @@ class LightraftStatement extends PlainStatement {
             changedRows = 0;
             return false;
         }
+        long transaction = connection.session().transaction.number();
+        try {
+            return runStatements(statements, statement);
+        } catch (SQLException e) {
+            if (!isProbe(statement.parsed())) {
+                abortAfter(e, transaction);
+            }
+            throw e;
+        }
+    }
+
+    /** Whether it is a query whose failure is an answer to its sender. */
+    final boolean isProbe(ParsedSql sql) {
+        return sql.kind() == SqlKind.READ
+                && sql.statements().size() == 1
+                && connection
+                        .compatibility
+                        .filter(option -> option.variables.servesLiquibase())
+                        .isPresent();
+    }
+
+    /** @param transaction the one in which the run began. A text may have gone on to another */
+    private void abortAfter(SQLException failure, long transaction) {
+        connection.transactions.ifPresent(rules -> {
+            rules.failedIn(transaction, failure);
+            rules.failed(failure);
+        });
+    }
+
+    private boolean runStatements(List<String> statements, BoundStatement statement) throws SQLException {
         try {
             return statements.size() > 1 ? runSeveral(attributed(statements, statement)) : runOne(statement);
         } catch (Refusal refusal) {
@@ -137,27 +171,48 @@ class LightraftStatement extends PlainStatement {
         return connection.origins.of(sent, statement.sql(), List.of());
     }
 
-    /** Pairs the statements of a script with those that the program wrote, which may have had JDBC's escapes. */
-    private static List<BoundStatement> attributed(List<String> statements, BoundStatement script) {
+    /** Pairs the statements of a script with those that the program wrote, which may have had JDBC's escapes, and with their values. */
+    private static List<BoundStatement> attributed(List<String> statements, BoundStatement script) throws SQLException {
         List<String> written = script.attribution().written().equals(script.sql())
                 ? statements
                 : ParsedSql.of(script.attribution().written()).statements();
         List<BoundStatement> all = new ArrayList<>(statements.size());
+        List<Argument> unbound = script.unbound();
         for (String sql : statements) {
+            int count = script.unbound().isEmpty() ? 0 : ParsedSql.of(sql).parameterCount(Dialect.POSTGRESQL);
+            if (count > unbound.size()) {
+                throw Unsupported.because("Several statements can't share a parameter. Write ? for each value.");
+            }
             String source = written.size() == statements.size() ? written.get(all.size()) : sql;
-            all.add(new BoundStatement(sql).attributed(Attribution.of(source)));
+            all.add(new BoundStatement(sql).attributed(Attribution.of(source)).toBeBoundTo(unbound.subList(0, count)));
+            unbound = unbound.subList(count, unbound.size());
         }
         return all;
     }
 
     private boolean runSeveral(List<BoundStatement> statements) throws SQLException {
         executed = startExecution().runScript(statements);
-        executed.forEach(ran -> more.add(ran.outcome()));
-        changedRows = more.stream().mapToLong(Outcome::changedRows).sum();
+        for (Executed ran : executed) {
+            BoundStatement written = statements.get(more.size());
+            Origin origin = connection.compatibility.isPresent()
+                    ? connection.origins.of(ran.sql().text(), written.sql(), givenValues(written.unbound()))
+                    : Origin.UNKNOWN;
+            more.add(new Result(ran.outcome(), origin));
+        }
+        changedRows =
+                executed.stream().mapToLong(ran -> ran.outcome().changedRows()).sum();
         return nextResult();
     }
 
+    private static List<@Nullable Object> givenValues(List<Argument> arguments) {
+        List<@Nullable Object> values = new ArrayList<>(arguments.size());
+        arguments.forEach(argument -> values.add(argument.given()));
+        return values;
+    }
+
     private ResultSet resultSet(Rows rows, Origin origin) {
+        long transaction = connection.session().transaction.number();
+        connection.transactions.ifPresent(rules -> rows.onFailure(failure -> rules.failedIn(transaction, failure)));
         LightraftResultSet opened = new LightraftResultSet(
                 this, rows, origin, connection.dateTimes(), maxRows, scrolls, this::resultClosed);
         openResults.add(opened);
@@ -168,16 +223,16 @@ class LightraftStatement extends PlainStatement {
     private boolean nextResult() {
         result = null;
         updateCount = NO_UPDATE_COUNT;
-        Outcome next = more.poll();
+        Result next = more.poll();
         if (next == null) {
             return false;
         }
-        Rows rows = next.rows();
+        Rows rows = next.outcome.rows();
         if (rows == null) {
-            updateCount = next.changedRows();
+            updateCount = next.outcome.changedRows();
             return false;
         }
-        result = resultSet(rows, Origin.UNKNOWN);
+        result = resultSet(rows, next.origin);
         return true;
     }
 
@@ -309,9 +364,13 @@ class LightraftStatement extends PlainStatement {
         keysWanted = wanted;
         List<BoundStatement> given = List.copyOf(batch);
         batch.clear();
+        long transaction = connection.session().transaction.number();
         try {
             executed =
                     startExecution().runBatch(given).stream().map(this::forKeys).toList();
+        } catch (SQLException e) {
+            abortAfter(e, transaction);
+            throw e;
         } finally {
             running = null;
         }
@@ -383,7 +442,7 @@ class LightraftStatement extends PlainStatement {
     private void resultClosed() {
         boolean byProgram = openResults.removeIf(LightraftResultSet::isClosed);
         if (closesOnCompletion && byProgram && openResults.isEmpty()) {
-            closed |= more.stream().allMatch(outcome -> outcome.rows() == null);
+            closed |= more.stream().allMatch(next -> next.outcome.rows() == null);
         }
     }
 

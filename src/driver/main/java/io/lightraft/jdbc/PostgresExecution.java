@@ -5,6 +5,7 @@ import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.hrana.Deadline;
 import io.lightraft.jdbc.postgres.Compatibility;
 import io.lightraft.jdbc.postgres.SessionVariables;
+import io.lightraft.jdbc.postgres.TransactionCommand;
 import io.lightraft.jdbc.syntax.Dialect;
 import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.text.SqlKind;
@@ -12,6 +13,7 @@ import java.sql.BatchUpdateException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * An execution with {@code compatibility=postgresql-15}. It hands statements in SQLite's SQL to an ordinary one, and runs
@@ -28,6 +30,7 @@ final class PostgresExecution implements Runner {
 
     private final LightraftConnection connection;
     private final Compatibility compatibility;
+    private final PostgresTransactions transactions;
     private final DriverSession session;
     private final Runner sqlite;
     private final SqliteSession steps;
@@ -38,6 +41,7 @@ final class PostgresExecution implements Runner {
         this.connection = connection;
         this.compatibility = compatibility;
         this.call = call;
+        transactions = connection.transactions.orElseThrow();
         session = connection.session();
         steps = new SqliteSession(connection, sqlite, call);
     }
@@ -45,11 +49,15 @@ final class PostgresExecution implements Runner {
     @Override
     public Executed runOne(BoundStatement statement, int rows) throws SQLException {
         ParsedSql sql = statement.parsed();
-        if (sql.firstWord().equals("BEGIN")
-                ? session.transaction.isOpen()
-                : endsNothing(sql)) { // PostgreSQL only warns
+        Optional<TransactionCommand> command = TransactionCommand.of(sql);
+        if (command.isPresent()) {
+            transactions.run(command.get(), sql.text(), text -> {
+                applySettings(1);
+                sqlite.runOne(statement.withSql(text), rows);
+            });
             return new Executed(sql, false, NOTHING);
         }
+        transactions.beforeStatement();
         applySettings(1);
         return switch (compatibility.handling(sql)) {
             case SENT -> noted(sqlite.runOne(rewritten(statement), rows));
@@ -58,10 +66,6 @@ final class PostgresExecution implements Runner {
             case SETTING -> set(statement);
             case IGNORED -> new Executed(sql, false, NOTHING);
         };
-    }
-
-    private boolean endsNothing(ParsedSql sql) {
-        return sql.kind() == SqlKind.CONTROL && !sql.firstWord().equals("BEGIN") && steps.isAutoCommitting();
     }
 
     /** Applies the connection's settings to the statements that are sent next. */
@@ -87,8 +91,14 @@ final class PostgresExecution implements Runner {
         return executed;
     }
 
-    /** A statement with parameters was rewritten when they were bound. */
+    /** A single statement with parameters was rewritten when they were bound. */
     private BoundStatement rewritten(BoundStatement statement) throws SQLException {
+        if (!statement.unbound().isEmpty()) {
+            return connection
+                    .forms
+                    .bind(statement.parsed(), statement.unbound(), steps)
+                    .attributed(statement.attribution());
+        }
         return statement.values().isEmpty() && Compatibility.translates(statement.parsed())
                 ? connection
                         .forms
@@ -100,7 +110,9 @@ final class PostgresExecution implements Runner {
     @Override
     public List<Executed> runScript(List<BoundStatement> given) throws SQLException {
         List<Executed> executed = new ArrayList<>();
-        runAll(given, sqlite::runScript, executed);
+        long first = session.transaction.number();
+        transactions.runText(
+                () -> runAll(given, sqlite::runScript, () -> transactions.beginImplicitly(first), executed));
         return executed;
     }
 
@@ -108,13 +120,15 @@ final class PostgresExecution implements Runner {
     public List<Executed> runBatch(List<BoundStatement> given) throws SQLException {
         List<Executed> executed = new ArrayList<>();
         boolean needsTransaction = AllOrNothing.needsTransaction(session)
-                && given.stream().anyMatch(statement -> Compatibility.mayStandAlone(statement.parsed()))
-                && given.stream().allMatch(statement -> statement.kind() == SqlKind.WRITE);
+                && given.stream().anyMatch(this::standsAlone)
+                && given.stream().allMatch(statement -> statement.kind() == SqlKind.WRITE)
+                && given.stream()
+                        .noneMatch(statement -> statement.parsed().firstWord().equals("START"));
         try {
             if (needsTransaction) {
-                AllOrNothing.run(session, call, () -> runAll(given, sqlite::runBatch, executed));
+                AllOrNothing.run(session, call, () -> runAll(given, sqlite::runBatch, () -> {}, executed));
             } else {
-                runAll(given, sqlite::runBatch, executed);
+                runAll(given, sqlite::runBatch, () -> {}, executed);
             }
             return executed;
         } catch (SQLException e) {
@@ -126,24 +140,32 @@ final class PostgresExecution implements Runner {
         }
     }
 
-    /** Rewrites each statement only when those before it that may change the schema have run. */
-    private void runAll(List<BoundStatement> statements, Together together, List<Executed> executed)
+    /**
+     * Rewrites each statement only when those before it that may change the schema have run.
+     *
+     * @param beforeEach runs before each statement, when those before it that may end a transaction have run
+     */
+    private void runAll(
+            List<BoundStatement> statements, Together together, Runnable beforeEach, List<Executed> executed)
             throws SQLException {
         List<BoundStatement> waiting = new ArrayList<>();
         for (BoundStatement statement : statements) {
-            if (Compatibility.mayStandAlone(statement.parsed())
-                    || (endsNothing(statement.parsed()) && waiting.stream().noneMatch(PostgresExecution::mayBegin))) {
+            beforeEach.run();
+            if (standsAlone(statement)) {
                 runWaiting(waiting, together, executed);
                 executed.add(runOne(statement, Rows.ALL));
             } else {
+                transactions.beforeStatement();
                 waiting.add(rewritten(statement));
             }
         }
         runWaiting(waiting, together, executed);
     }
 
-    private static boolean mayBegin(BoundStatement statement) {
-        return statement.kind() == SqlKind.CONTROL || statement.kind() == SqlKind.SAVEPOINT;
+    private boolean standsAlone(BoundStatement statement) {
+        return Compatibility.mayStandAlone(statement.parsed())
+                || TransactionCommand.mayBe(statement.parsed())
+                || !statement.needsTransaction();
     }
 
     private void runWaiting(List<BoundStatement> waiting, Together together, List<Executed> executed)

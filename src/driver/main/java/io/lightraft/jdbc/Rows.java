@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of a result, in order: first those in memory, then those that the node still sends. Thread-safe. */
@@ -39,6 +40,7 @@ final class Rows {
     private final ReentrantLock lock;
     private @Nullable Source source;
     private int fetchesAhead;
+    private Consumer<SQLException> onFailure = failure -> {};
 
     /**
      * Creates rows that are still arriving from a node.
@@ -56,6 +58,11 @@ final class Rows {
         this.columns = columns;
         this.lock = new ReentrantLock();
         ready.addAll(rows);
+    }
+
+    /** Sets who learns that the query has failed while its rows were arriving. */
+    void onFailure(Consumer<SQLException> listener) {
+        onFailure = listener;
     }
 
     List<Column> columns() {
@@ -76,6 +83,9 @@ final class Rows {
                 source = null; // if fetch throws, there are no more rows
                 source = more.fetch(ready, wanted) ? more : null;
             }
+        } catch (SQLException e) {
+            onFailure.accept(e);
+            throw e;
         } finally {
             lock.unlock();
         }

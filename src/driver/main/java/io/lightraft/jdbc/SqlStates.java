@@ -22,6 +22,8 @@ final class SqlStates {
     static final String INVALID_TRANSACTION_STATE = "25000";
     static final String ACTIVE_TRANSACTION = "25001";
     static final String READ_ONLY_TRANSACTION = "25006";
+    static final String NO_ACTIVE_TRANSACTION = "25P01";
+    static final String FAILED_TRANSACTION = "25P02";
     static final String INVALID_AUTHORIZATION = "28000";
     static final String INVALID_SAVEPOINT = "3B001";
     static final String SERIALIZATION_FAILURE = "40001";

@@ -118,6 +118,7 @@ final class MigrationLock {
                 }
             } catch (SQLException e) {
                 if (READ_ONLY.equals(e.getSQLState())) {
+                    connection.rollback();
                     return false;
                 }
                 throw e;

@@ -269,7 +269,7 @@ public class LightraftDialect extends LockingDialect {
 
     @Override
     public Exporter<Table> getTableExporter() {
-        return new SchemaExporters.Tables(this, columnDefaults());
+        return new SchemaExporters.Tables(this, columnDefaults(), traits.isPostgresql());
     }
 
     @Override
@@ -332,12 +332,12 @@ public class LightraftDialect extends LockingDialect {
 
     @Override
     public String getDisableConstraintsStatement() {
-        return "savepoint delete_all; pragma defer_foreign_keys=on";
+        return (traits.isPostgresql() ? "begin" : "savepoint delete_all") + "; pragma defer_foreign_keys=on";
     }
 
     @Override
     public String getEnableConstraintsStatement() {
-        return "release delete_all";
+        return traits.isPostgresql() ? "commit" : "release delete_all";
     }
 
     /** Hibernate's standard conversion handles the driver's other SQLStates. */

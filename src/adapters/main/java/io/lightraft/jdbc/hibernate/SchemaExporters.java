@@ -41,8 +41,12 @@ final class SchemaExporters {
 
         private final ColumnDefaults defaults;
 
-        Tables(Dialect dialect, ColumnDefaults defaults) {
+        /** Whether DROP TABLE has CASCADE. */
+        private final boolean cascades;
+
+        Tables(Dialect dialect, ColumnDefaults defaults, boolean cascades) {
             super(dialect);
+            this.cascades = cascades;
             this.defaults = defaults;
         }
 
@@ -76,6 +80,9 @@ final class SchemaExporters {
         /** With foreign keys on, a table can't be dropped while rows reference it. The PRAGMA ends with the savepoint. */
         @Override
         public String[] getSqlDropStrings(Table table, Metadata metadata, SqlStringGenerationContext context) {
+            if (cascades) {
+                return super.getSqlDropStrings(table, metadata, context);
+            }
             List<String> sql = new ArrayList<>(List.of("savepoint drop_table", "pragma foreign_keys=off"));
             sql.addAll(List.of(super.getSqlDropStrings(table, metadata, context)));
             sql.add("release drop_table");

@@ -72,14 +72,13 @@ public class LightraftDatabase extends SQLiteDatabase {
             sequenceCurrentValueFunction = "currval('%s')";
         }
         super.setConnection(connection);
-        listSequencesAsTables(true);
+        serveLiquibase(true);
     }
 
-    /** The snapshots that are inherited from SQLite know only tables. */
-    private void listSequencesAsTables(boolean lists) {
+    private void serveLiquibase(boolean serves) {
         try {
             if (isPostgresql && !jdbc().isClosed()) {
-                jdbc().unwrap(Compatibility.class).variables.listSequencesAsTables(lists);
+                jdbc().unwrap(Compatibility.class).variables.serveLiquibase(serves);
             }
         } catch (SQLException e) {
             throw new UnexpectedLiquibaseException("Could not change the settings of the Lightraft connection", e);
@@ -88,7 +87,7 @@ public class LightraftDatabase extends SQLiteDatabase {
 
     @Override
     public void close() throws DatabaseException {
-        listSequencesAsTables(false);
+        serveLiquibase(false);
         super.close();
     }
 
@@ -196,8 +195,8 @@ public class LightraftDatabase extends SQLiteDatabase {
         super.rollback();
         if (getConnection().getAutoCommit()) {
             try (Statement statement = jdbc().createStatement()) {
-                // ROLLBACK alone would fail if no transaction is open.
-                statement.execute("SAVEPOINT any_transaction; ROLLBACK");
+                // To SQLite, ROLLBACK alone is an error if no transaction is open.
+                statement.execute(isPostgresql ? "ROLLBACK" : "SAVEPOINT any_transaction; ROLLBACK");
             } catch (SQLException e) {
                 throw new DatabaseException(e);
             }

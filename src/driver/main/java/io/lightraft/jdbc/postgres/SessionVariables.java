@@ -41,7 +41,7 @@ public final class SessionVariables {
 
     private String defaultSchema = "";
     private String chosenSchema = "";
-    private boolean listsSequencesAsTables;
+    private boolean servesLiquibase;
 
     /** Whether {@link #switchForeignKeys} has turned them off. */
     private boolean areForeignKeysOff;
@@ -87,13 +87,14 @@ public final class SessionVariables {
         defaultSchema = name.toLowerCase(Locale.ROOT);
     }
 
-    /** Lets an adapter that treats sequences as tables find them in {@code getTables}. */
-    public void listSequencesAsTables(boolean lists) {
-        listsSequencesAsTables = lists;
+    /** Lets Liquibase's code for SQLite work. It looks for sequences in {@code getTables}, and learns whether an object exists
+     * from a query that may fail, which must then not abort the transaction. */
+    public void serveLiquibase(boolean serves) {
+        servesLiquibase = serves;
     }
 
-    public boolean listsSequencesAsTables() {
-        return listsSequencesAsTables;
+    public boolean servesLiquibase() {
+        return servesLiquibase;
     }
 
     public String defaultSchema() {
@@ -114,11 +115,10 @@ public final class SessionVariables {
         return new SearchPath(path.isEmpty() && !chosenSchema.isEmpty() ? List.of(chosenSchema) : path, defaultSchema);
     }
 
-    /** The node runs what sets the mode of transactions. */
+    /** The modes of transactions are a {@link TransactionCommand}, or the node's. */
     static boolean handles(ParsedSql sql) {
         Cursor words = new Cursor(sql.text());
-        return isCall(sql.text())
-                || (words.sees("SET", "RESET") && !words.sees("SET TRANSACTION", "SET SESSION CHARACTERISTICS"));
+        return isCall(sql.text()) || (words.sees("SET", "RESET") && !words.sees("SET TRANSACTION"));
     }
 
     /** Whether a query is the call of {@code set_config} with which a dump sets the path. */

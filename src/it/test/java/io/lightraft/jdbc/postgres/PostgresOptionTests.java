@@ -143,7 +143,7 @@ class PostgresOptionTests {
                 .cause()
                 .isInstanceOf(SQLFeatureNotSupportedException.class)
                 .hasMessageContainingAll(construct, advice);
-        assertThat(column("SELECT name FROM pragma_table_info('t')")).containsExactly("id", "at");
+        assertThat(column("SELECT name FROM pragma_table_info('t')")).isEmpty();
     }
 
     @Test

@@ -278,6 +278,9 @@ class Postgresql15Tests {
                                             .list())
                             .as(order)
                             .containsExactly(first)));
+
+            factory.getSchemaManager().truncateMappedObjects();
+            assertThat(db.queryForList("SELECT id FROM task")).isEmpty();
         }
     }
 
