@@ -11,6 +11,7 @@ import io.lightraft.jdbc.value.DateTimes;
 import io.lightraft.jdbc.value.DeclaredType;
 import io.lightraft.jdbc.value.MemoryBlob;
 import io.lightraft.jdbc.value.MemoryClob;
+import io.lightraft.jdbc.value.PostgresValues;
 import io.lightraft.jdbc.value.Values;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
@@ -44,6 +45,22 @@ import org.jspecify.annotations.Nullable;
 
 /** A result set. The rows of a large result arrive while the program reads them. */
 final class LightraftResultSet extends NavigableResultSet implements SelfWrapper {
+
+    private interface Getter {
+        @Nullable
+        Object of(LightraftResultSet row, int column) throws SQLException;
+    }
+
+    private static final Map<Class<?>, Getter> GETTERS = Map.of(
+            String.class, LightraftResultSet::getString,
+            Boolean.class, LightraftResultSet::getBoolean,
+            Byte.class, LightraftResultSet::getByte,
+            Short.class, LightraftResultSet::getShort,
+            Integer.class, LightraftResultSet::getInt,
+            Long.class, LightraftResultSet::getLong,
+            Float.class, LightraftResultSet::getFloat,
+            Double.class, LightraftResultSet::getDouble,
+            byte[].class, LightraftResultSet::getBytes);
 
     private final @Nullable Statement statement;
     private final Rows rows;
@@ -161,25 +178,36 @@ final class LightraftResultSet extends NavigableResultSet implements SelfWrapper
     @Override
     public @Nullable String getString(int column) throws SQLException {
         Object value = value(column);
-        if (hasDeclaredScale(value, column)) {
-            return declaredType(column).decimal(Objects.requireNonNull(value)).toPlainString();
-        } else if (value instanceof String text
-                && text.startsWith("[")
-                && computedType(column).isArray()) {
-            return String.valueOf(getArray(column));
-        } else if (value instanceof Double && declaredType(column).isDecimal()) {
-            return Values.shortestText(value);
-        } else if (value != null && isComputedDecimal(value, column)) {
-            return computedType(column).decimal(value).toPlainString();
+        if (value == null) {
+            return null;
+        } else if (origin.mode().isPostgresql()) {
+            return postgresText(value, column);
         }
-        return value == null ? null : Values.text(value);
+        return value instanceof Double && declaredType(column).isDecimal()
+                ? Values.shortestText(value)
+                : Values.text(value);
     }
 
-    private boolean hasDeclaredScale(@Nullable Object value, int column) {
+    private String postgresText(Object value, int column) throws SQLException {
+        if (value instanceof String text) {
+            return text.startsWith("[") && inferredType(column).isArray() ? String.valueOf(getArray(column)) : text;
+        }
+        return PostgresValues.text(value, declaredOrComputedType(column));
+    }
+
+    /** Whether a value is converted by way of {@link #postgresText}. Most integers needn't be. */
+    private boolean isReadAsText(Object value, int column) throws SQLException {
         return origin.mode().isPostgresql()
-                && value instanceof Number number
-                && Double.isFinite(number.doubleValue())
-                && declaredType(column).hasScale();
+                && (!(value instanceof Long)
+                        || (PostgresValues.mayBeBoolean(value)
+                                && declaredOrComputedType(column).isBoolean()));
+    }
+
+    private long integer(int column, long min, long max) throws SQLException {
+        Object value = value(column);
+        return value != null && isReadAsText(value, column)
+                ? PostgresValues.integer(postgresText(value, column), min, max)
+                : Values.integer(value, min, max);
     }
 
     @Override
@@ -204,45 +232,56 @@ final class LightraftResultSet extends NavigableResultSet implements SelfWrapper
     @Override
     public boolean getBoolean(int column) throws SQLException {
         Object value = value(column);
-        return Values.truth(value) || (origin.mode().isPostgresql() && "true".equals(value)); // as ->> gives it
+        return value != null && origin.mode().isPostgresql()
+                ? PostgresValues.truth(postgresText(value, column))
+                : Values.truth(value);
     }
 
     @Override
     public byte getByte(int column) throws SQLException {
-        return (byte) Values.integer(value(column), Byte.MIN_VALUE, Byte.MAX_VALUE);
+        return (byte) integer(column, Byte.MIN_VALUE, Byte.MAX_VALUE);
     }
 
     @Override
     public short getShort(int column) throws SQLException {
-        return (short) Values.integer(value(column), Short.MIN_VALUE, Short.MAX_VALUE);
+        return (short) integer(column, Short.MIN_VALUE, Short.MAX_VALUE);
     }
 
     @Override
     public int getInt(int column) throws SQLException {
-        return (int) Values.integer(value(column), Integer.MIN_VALUE, Integer.MAX_VALUE);
+        return (int) integer(column, Integer.MIN_VALUE, Integer.MAX_VALUE);
     }
 
     @Override
     public long getLong(int column) throws SQLException {
-        return Values.integer(value(column), Long.MIN_VALUE, Long.MAX_VALUE);
+        return integer(column, Long.MIN_VALUE, Long.MAX_VALUE);
     }
 
     @Override
     public float getFloat(int column) throws SQLException {
-        return (float) Values.real(value(column));
+        Object value = value(column);
+        return value != null && origin.mode().isPostgresql()
+                ? PostgresValues.single(postgresText(value, column))
+                : (float) Values.real(value);
     }
 
     @Override
     public double getDouble(int column) throws SQLException {
         Object value = value(column);
-        return value instanceof Double && isComputedDecimal(value, column)
-                ? computedType(column).decimal(value).doubleValue()
+        if (value instanceof Double real && !computedType(column).hasScale()) {
+            return real;
+        }
+        return value != null && isReadAsText(value, column)
+                ? PostgresValues.real(postgresText(value, column))
                 : Values.real(value);
     }
 
     @Override
     public @Nullable BigDecimal getBigDecimal(int column) throws SQLException {
         Object value = value(column);
+        if (value != null && origin.mode().isPostgresql()) {
+            return PostgresValues.decimal(postgresText(value, column));
+        }
         return value == null ? null : inferredType(column).decimal(value);
     }
 
@@ -262,10 +301,9 @@ final class LightraftResultSet extends NavigableResultSet implements SelfWrapper
                 : DeclaredType.of(null);
     }
 
-    private boolean isComputedDecimal(Object value, int column) throws SQLException {
-        return value instanceof Number number
-                && Double.isFinite(number.doubleValue())
-                && computedType(column).hasScale();
+    private DeclaredType declaredOrComputedType(int column) throws SQLException {
+        DeclaredType declared = declaredType(column);
+        return declared.name().isEmpty() ? computedType(column) : declared;
     }
 
     /** Lets {@link #findColumn} find the first column by another label too. */
@@ -291,7 +329,12 @@ final class LightraftResultSet extends NavigableResultSet implements SelfWrapper
     @Override
     public byte @Nullable [] getBytes(int column) throws SQLException {
         Object value = value(column);
-        return value == null ? null : Values.bytes(value).clone();
+        return value == null ? null : bytes(value, column).clone();
+    }
+
+    private byte[] bytes(Object value, int column) throws SQLException {
+        boolean isShown = origin.mode().isPostgresql() && !(value instanceof byte[]);
+        return Values.bytes(isShown ? postgresText(value, column) : value);
     }
 
     @Override
@@ -327,7 +370,7 @@ final class LightraftResultSet extends NavigableResultSet implements SelfWrapper
     @Override
     public @Nullable InputStream getBinaryStream(int column) throws SQLException {
         Object value = value(column);
-        return value == null ? null : new ByteArrayInputStream(Values.bytes(value));
+        return value == null ? null : new ByteArrayInputStream(bytes(value, column));
     }
 
     /** Returns the value as UTF-8, which has the same bytes as ASCII for ASCII text. */
@@ -410,16 +453,12 @@ final class LightraftResultSet extends NavigableResultSet implements SelfWrapper
                     "Cannot convert the column value to " + (type == null ? "null" : type.getName())
                             + ". Read it as a String and convert it yourself.",
                     "22018");
-        } else if (type == Boolean.class && value(column) != null) {
-            return type.cast(getBoolean(column));
         } else if (type == BigDecimal.class) {
             return type.cast(getBigDecimal(column));
-        } else if (type == Double.class && value(column) instanceof Double) {
-            return type.cast(getDouble(column));
-        } else if (type == String.class
-                && value(column) instanceof Number
-                && (computedType(column).hasScale() || hasDeclaredScale(value(column), column))) {
-            return type.cast(getString(column));
+        }
+        Getter getter = origin.mode().isPostgresql() ? GETTERS.get(type) : null;
+        if (getter != null) {
+            return value(column) == null ? null : type.cast(getter.of(this, column));
         }
         return type.cast(type == Object.class ? getObject(column) : Conversions.to(type, value(column), moments));
     }
