@@ -5,6 +5,7 @@ import io.lightraft.jdbc.hrana.ErrorCause;
 import io.lightraft.jdbc.hrana.NodeException;
 import io.lightraft.jdbc.hrana.RefusedException;
 import io.lightraft.jdbc.hrana.ServerError;
+import io.lightraft.jdbc.keys.RebuildScript;
 import io.lightraft.jdbc.postgres.Failures;
 import java.io.IOException;
 import java.sql.SQLDataException;
@@ -171,7 +172,10 @@ final class Errors {
             case "UNIQUE", "PRIMARYKEY", "ROWID" -> SqlStates.UNIQUE_VIOLATION;
             case "FOREIGNKEY" -> SqlStates.FOREIGN_KEY_VIOLATION;
             case "NOTNULL" -> SqlStates.NOT_NULL_VIOLATION;
-            case "CHECK" -> SqlStates.CHECK_VIOLATION;
+            case "CHECK" ->
+                message.endsWith(RebuildScript.VIOLATES_KEY)
+                        ? SqlStates.FOREIGN_KEY_VIOLATION
+                        : SqlStates.CHECK_VIOLATION;
             default -> SqlStates.CONSTRAINT_VIOLATION;
         };
         int variant = codeOf(kind, CONSTRAINTS);

@@ -17,6 +17,9 @@ public final class RebuildScript {
 
     private static final String COPY = "table_being_rebuilt";
 
+    /** Ends the name of the CHECK that stands in for a foreign key. */
+    public static final String VIOLATES_KEY = " violate a FOREIGN KEY. Correct or delete them first";
+
     private final TableKeys.Query query;
     private final String table;
 
@@ -105,9 +108,7 @@ public final class RebuildScript {
      * violations, and subtracts one for each row of another table that gets its parent back.
      */
     public static List<String> checkReferencesFrom(String table) {
-        return checkNoRows(
-                "pragma_foreign_key_check(" + literal(table) + ")",
-                "rows of " + table + " violate a FOREIGN KEY. Correct or delete them first");
+        return checkNoRows("pragma_foreign_key_check(" + literal(table) + ")", "rows of " + table + VIOLATES_KEY);
     }
 
     /** Returns statements that fail with the message if this FROM clause gives a row. */

@@ -35,6 +35,18 @@ final class DeferredChecks {
         }
     }
 
+    /**
+     * Runs the rebuild of a table that refers to itself, which checks that key on its own. SQLite's count would not end at
+     * zero: a row that comes before its parent starts it, and each row of another table then lowers it.
+     */
+    void replaceOwnParent(List<String> statements) throws SQLException {
+        boolean keepsCount = defersAll();
+        defer(statements);
+        if (keepsCount && schema.isOn("foreign_keys")) {
+            setCount(violations());
+        }
+    }
+
     /** Runs statements after all of which the keys hold, but not after each. */
     void defer(List<String> statements) throws SQLException {
         List<String> all = new ArrayList<>(statements);

@@ -190,7 +190,12 @@ final class Tables {
         for (String sequence : used) {
             sequences.catchUp(sequence);
         }
-        deferredChecks.replace(edit.name, schema.rebuildScript(edit.name, edit.table, edit.conversions));
+        List<String> script = schema.rebuildScript(edit.name, edit.table, edit.conversions);
+        if (edit.table.allConstraints().stream().anyMatch(key -> key.references(edit.name))) {
+            deferredChecks.replaceOwnParent(script);
+        } else {
+            deferredChecks.replace(edit.name, script);
+        }
         used.addAll(Sequences.of(edit.table));
         for (String sequence : used) {
             sequences.connect(sequence);

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
@@ -370,5 +371,31 @@ class MigrationsTests {
         assertThat(column("SELECT count(DISTINCT id) FROM item")).containsExactly("4");
         assertThat(column("SELECT lower(name) FROM sqlite_schema WHERE type = 'table' AND name NOT LIKE 'sqlite%'"))
                 .containsExactlyInAnyOrder("item", "item_seq");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', SELECT 1", "DEFERRABLE INITIALLY DEFERRED, SELECT 1", "'', PRAGMA defer_foreign_keys = ON"})
+    void aTableThatRefersToItselfIsRebuiltAndChecked(String deferral, String setting) {
+        db.execute("""
+                CREATE TABLE staff(id int PRIMARY KEY, boss int, grade int);
+                CREATE TABLE sale(seller int REFERENCES staff);
+                INSERT INTO staff VALUES (1, 3, 0), (2, 9, 0), (3, NULL, 0);
+                INSERT INTO sale VALUES (1), (1), (2), (3)""");
+        String begin = "SELECT 1 FOR UPDATE; " + setting + "; ";
+        String addKey = begin + "ALTER TABLE staff ADD FOREIGN KEY (boss) REFERENCES staff " + deferral;
+
+        assertThatThrownBy(() -> db.execute(addKey))
+                .cause()
+                .isInstanceOfSatisfying(
+                        SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("23503"));
+        db.execute("UPDATE staff SET boss = 3 WHERE id = 2");
+        db.execute(addKey);
+        db.execute(begin + "ALTER TABLE staff ALTER grade TYPE text");
+
+        assertThatThrownBy(() ->
+                        db.execute(begin + "ALTER TABLE staff ALTER grade TYPE int USING 1; UPDATE staff SET boss = 9"))
+                .hasMessageContaining("FOREIGN KEY");
+        assertThat(db.queryForList("SELECT boss FROM sale JOIN staff ON id = seller ORDER BY id", Integer.class))
+                .containsExactly(3, 3, 3, null);
     }
 }
