@@ -2,9 +2,11 @@ package io.lightraft.jdbc;
 
 import io.lightraft.jdbc.GeneratedKeys.Executed;
 import io.lightraft.jdbc.hrana.Call;
+import io.lightraft.jdbc.postgres.FilledReturning;
 import io.lightraft.jdbc.postgres.SqliteAlterTable;
 import io.lightraft.jdbc.syntax.Dialect;
 import io.lightraft.jdbc.text.IdentityColumns;
+import io.lightraft.jdbc.text.Insert;
 import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.text.SqlKind;
 import java.sql.BatchUpdateException;
@@ -51,7 +53,7 @@ final class Execution implements Runner {
         try {
             Outcome outcome = SqliteAlterTable.isAskedFor(translated.parsed())
                     ? alterTable(translated)
-                    : session.execute(translated.withSql(rewritten.sql), rows, call);
+                    : send(translated.withSql(rewritten.sql), rows);
             return new Executed(translated.parsed(), rewritten.returnsKeys, outcome);
         } catch (SQLException e) {
             if (mayRewriteAfter(e)) {
@@ -64,6 +66,23 @@ final class Execution implements Runner {
         } finally {
             noteSchemaChange(translated);
         }
+    }
+
+    private Outcome send(BoundStatement statement, int rows) throws SQLException {
+        Optional<FilledReturning> filled = connection.compatibility.isPresent()
+                ? FilledReturning.of(statement.parsed(), session.tableKeys, connection.queries(call))
+                : Optional.empty();
+        return filled.isPresent()
+                ? new ReadBack(session, call).run(statement, filled.get())
+                : session.execute(statement, rows, call);
+    }
+
+    /** Whether only {@link #runOne} may give the rows that a statement returns. */
+    boolean mayReadRowsBack(ParsedSql sql) throws SQLException {
+        Insert insert = sql.insert();
+        return insert != null
+                && (insert.returning() || keys.areWanted())
+                && FilledReturning.mayBe(sql, session.tableKeys, connection.queries(call));
     }
 
     /** SQLite adds such a column only to an empty table, and has no error code for that. */

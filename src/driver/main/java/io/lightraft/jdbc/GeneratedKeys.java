@@ -80,6 +80,10 @@ final class GeneratedKeys {
         return scanner.next() && scanner.text().equals(name) ? scanner.name() : name;
     }
 
+    boolean areWanted() {
+        return wanted;
+    }
+
     /** Returns the SQL with a RETURNING clause for the keys, or empty if it needs none. */
     Optional<String> addTo(ParsedSql sql, Tables tables, CompatibilityMode mode) throws SQLException {
         Insert insert = wanted ? sql.insert() : null;

@@ -139,7 +139,7 @@ class LightraftStatement extends PlainStatement {
     private Runner startExecution() {
         Call call = connection.session().call(timeoutSeconds);
         running = call;
-        Runner execution = new Execution(connection, keysWanted, call);
+        Execution execution = new Execution(connection, keysWanted, call);
         return connection.compatibility.isPresent()
                 ? new PostgresExecution(connection, connection.compatibility.get(), execution, call)
                 : execution;

@@ -32,11 +32,11 @@ final class PostgresExecution implements Runner {
     private final Compatibility compatibility;
     private final PostgresTransactions transactions;
     private final DriverSession session;
-    private final Runner sqlite;
+    private final Execution sqlite;
     private final SqliteSession steps;
     private final Call call;
 
-    PostgresExecution(LightraftConnection connection, Compatibility compatibility, Runner sqlite, Call call) {
+    PostgresExecution(LightraftConnection connection, Compatibility compatibility, Execution sqlite, Call call) {
         this.sqlite = sqlite;
         this.connection = connection;
         this.compatibility = compatibility;
@@ -120,7 +120,7 @@ final class PostgresExecution implements Runner {
     public List<Executed> runBatch(List<BoundStatement> given) throws SQLException {
         List<Executed> executed = new ArrayList<>();
         boolean needsTransaction = AllOrNothing.needsTransaction(session)
-                && given.stream().anyMatch(this::standsAlone)
+                && anyStandsAlone(given)
                 && given.stream().allMatch(statement -> statement.kind() == SqlKind.WRITE)
                 && given.stream()
                         .noneMatch(statement -> statement.parsed().firstWord().equals("START"));
@@ -162,8 +162,18 @@ final class PostgresExecution implements Runner {
         runWaiting(waiting, together, executed);
     }
 
-    private boolean standsAlone(BoundStatement statement) {
+    private boolean anyStandsAlone(List<BoundStatement> statements) throws SQLException {
+        for (BoundStatement statement : statements) {
+            if (standsAlone(statement)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean standsAlone(BoundStatement statement) throws SQLException {
         return Compatibility.mayStandAlone(statement.parsed())
+                || sqlite.mayReadRowsBack(statement.parsed())
                 || TransactionCommand.mayBe(statement.parsed())
                 || !statement.needsTransaction();
     }

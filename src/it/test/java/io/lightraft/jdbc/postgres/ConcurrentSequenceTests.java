@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.lightraft.Seeds;
 import io.lightraft.jdbc.OneNode;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -17,7 +20,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.ColumnMapRowMapper;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.RowMapperResultSetExtractor;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /** Two connections use one sequence. They share a thread, so one that waited for the other would time out. */
@@ -236,6 +241,40 @@ class ConcurrentSequenceTests {
         on(first).update("INSERT INTO parent(name) VALUES('x'), ('y'), ('z')");
         on(first).execute("TRUNCATE parent, child RESTART IDENTITY; INSERT INTO parent(name) VALUES('x')");
         assertThat(value(first, "currval('parent_id_seq')")).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void returningAndGeneratedKeysHaveWhatATriggerHasDrawn(boolean autoCommit) throws SQLException {
+        on(first).execute("""
+                CREATE TABLE bill(id int PRIMARY KEY, number bigint DEFAULT nextval('b'), name text,
+                  twice bigint GENERATED ALWAYS AS (number * 2) STORED)""");
+        first.setAutoCommit(autoCommit);
+
+        assertThat(on(first)
+                        .queryForList(
+                                "INSERT INTO bill(id, name) VALUES (9, ?), (8, ?) RETURNING ? || number || name",
+                                String.class,
+                                "x",
+                                "y",
+                                "no. "))
+                .containsExactly("no. 100x", "no. 150y");
+        assertThat(on(first)
+                        .queryForList(
+                                "WITH n(i) AS (VALUES (9), (1)) INSERT INTO bill(id) SELECT i FROM n ON CONFLICT DO NOTHING RETURNING twice",
+                                Long.class))
+                .containsExactly(400L);
+        try (PreparedStatement insert =
+                first.prepareStatement("INSERT INTO ticket(name) VALUES (?)", Statement.RETURN_GENERATED_KEYS)) {
+            for (String name : List.of("b", "a")) {
+                insert.setString(1, name);
+                insert.addBatch();
+            }
+            assertThat(insert.executeBatch()).containsExactly(1, 1);
+            assertThat(new RowMapperResultSetExtractor<>(new ColumnMapRowMapper())
+                            .extractData(insert.getGeneratedKeys()))
+                    .containsExactly(Map.of("name", "b", "number", 1), Map.of("name", "a", "number", 2));
+        }
     }
 
     static long[] seeds() {
