@@ -279,6 +279,11 @@ final class DriverSession {
         return sender.isolation() == Isolation.READ_COMMITTED;
     }
 
+    /** Whether its transactions go on beside other writers, unless they have taken the write lock. */
+    boolean runsConcurrently() {
+        return isReadCommitted() || starter.choosesConcurrent();
+    }
+
     void setIsolation(int level, Isolation isolation) throws SQLException {
         if (isolation != sender.isolation() && transaction.state() != State.NONE) {
             throw new SQLException(

@@ -48,6 +48,9 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
 
     private static final Map<Set<Host>, SchemaNames> SCHEMA_NAMES = new ConcurrentHashMap<>();
 
+    /** How long a rollback may be held up, as by a migration that has the write lock. */
+    private static final long SPEND_KEYS_MILLIS = 2_000;
+
     private final ConnectionUrl url;
     private final DriverSession session;
 
@@ -83,7 +86,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
                         new SessionVariables(url.zone(), url.isOn(Property.FOREIGN_KEYS), session.transaction::number)))
                 : Optional.empty();
         compatibility.ifPresent(option -> option.variables.nameDefaultSchema(url.get(Property.CURRENT_SCHEMA)));
-        this.transactions = compatibility.map(present -> new PostgresTransactions(session));
+        this.transactions = compatibility.map(present -> new PostgresTransactions(session, this::spendKeys));
         this.forms = new ColumnForms(types, compatibility, session.tableKeys, dateTimes);
     }
 
@@ -113,6 +116,18 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
             secondSession = second;
         }
         return second;
+    }
+
+    private void spendKeys(long transaction) {
+        Call call = new Call(Deadline.in(SPEND_KEYS_MILLIS));
+        try {
+            compatibility
+                    .orElseThrow()
+                    .spendKeys(
+                            transaction, new SqliteSession(this, new Execution(this, GeneratedKeys.NONE, call), call));
+        } catch (SQLException e) {
+            // The rollback matters more. No row keeps these keys.
+        }
     }
 
     DateTimes dateTimes() {
@@ -271,7 +286,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     @Override
     public void rollback() throws SQLException {
         checkTransaction();
-        session.rollback();
+        transactions.ifPresentOrElse(PostgresTransactions::rollback, session::rollback);
     }
 
     private Savepoint savepoint(@Nullable String name) throws SQLException {

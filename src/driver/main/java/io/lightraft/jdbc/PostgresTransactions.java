@@ -12,6 +12,7 @@ import io.lightraft.jdbc.postgres.TransactionCommand.SetTransaction;
 import io.lightraft.jdbc.transaction.Transaction;
 import java.sql.SQLException;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 
 /**
  * Gives a connection's transactions PostgreSQL's rules. Above all, an error that the program gets aborts its transaction.
@@ -29,12 +30,15 @@ final class PostgresTransactions {
     private final DriverSession session;
     private final Transaction transaction;
     private final TransactionModes modes;
+    private final LongConsumer beforeRollback;
     private volatile Optional<Abort> abort = Optional.empty();
 
     /** The transaction of the program's last statement. A COMMIT that fails has ended it, and aborts no other. */
     private volatile long ofLastStatement;
 
-    PostgresTransactions(DriverSession session) {
+    /** @param beforeRollback gets the number of a transaction whose rows are about to be undone, or have just been */
+    PostgresTransactions(DriverSession session, LongConsumer beforeRollback) {
+        this.beforeRollback = beforeRollback;
         this.session = session;
         transaction = session.transaction;
         modes = session.modes;
@@ -85,15 +89,22 @@ final class PostgresTransactions {
     void commit() throws SQLException {
         Optional<SQLException> cause = causeOfAbort();
         if (cause.isPresent()) {
-            session.rollback();
+            rollback();
             throw aborted("The transaction was rolled back, because one of its statements had failed.", cause.get());
         }
+        long number = transaction.number();
         try {
             session.commit();
         } catch (SQLException e) {
+            beforeRollback.accept(number);
             session.rollback(); // a transaction that was lost has not ended yet
             throw e;
         }
+    }
+
+    void rollback() {
+        beforeRollback.accept(transaction.number());
+        session.rollback();
     }
 
     /**
@@ -117,7 +128,7 @@ final class PostgresTransactions {
             }
         } finally {
             if (modes.block() == Block.IMPLICIT) {
-                session.rollback();
+                rollback();
             }
         }
     }
@@ -169,7 +180,7 @@ final class PostgresTransactions {
         if (end.commits()) {
             commit();
         } else {
-            session.rollback();
+            rollback();
         }
         if (end.chains()) {
             modes.enter(Block.EXPLICIT);
@@ -179,7 +190,9 @@ final class PostgresTransactions {
 
     private void useSavepoint(OfSavepoint savepoint, Sending node) throws SQLException {
         requireBlock("A savepoint");
-        if (!savepoint.rollsBack()) {
+        if (savepoint.rollsBack()) {
+            beforeRollback.accept(transaction.number());
+        } else {
             beforeStatement();
         }
         node.send(savepoint.sqlite());

@@ -54,13 +54,18 @@ final class SqliteSession implements Compatibility.Session {
     }
 
     @Override
+    public boolean isReadCommitted() {
+        return session.isReadCommitted();
+    }
+
+    @Override
     public long transactionNumber() {
         return session.transaction.number();
     }
 
     @Override
     public Optional<TableKeys.Query> outsideTransaction() {
-        if (!session.isReadCommitted()
+        if (!session.runsConcurrently()
                 || session.isReadOnly()
                 || session.transaction.holdsLock()
                 || session.tableKeys.hasUncommittedSchema()) {

@@ -50,6 +50,10 @@ final class TransactionStarter {
         this.transaction = transaction;
     }
 
+    boolean choosesConcurrent() {
+        return concurrent && fixed == null;
+    }
+
     /** See {@link DriverSession#begin}. */
     ReplyReader begin(List<Step> steps, ParsedSql firstSql, boolean readOnly, Call call) throws SQLException {
         BeginMode ofWriter = sender.isolation() == Isolation.READ_COMMITTED ? BeginMode.READ_COMMITTED : fixed;

@@ -41,6 +41,8 @@ public final class Compatibility {
         /** Whether each statement commits by itself. */
         boolean isAutoCommitting();
 
+        boolean isReadCommitted();
+
         /** Returns a number that changes when a transaction ends. */
         long transactionNumber();
 
@@ -283,9 +285,17 @@ public final class Compatibility {
             sequenceUse.inserted(
                     insert.table(),
                     rowid == null || insert.mayUpdate() ? OptionalLong.empty() : OptionalLong.of(rowid));
+            if (rowid != null && !insert.mayUpdate() && !session.isAutoCommitting()) {
+                sequenceUse.keys.inserted(insert.table(), sql, rowid, session.transactionNumber());
+            }
         } else if (sql.firstWord().equals("UPDATE") && !session.isAutoCommitting()) {
             sql.tables().forEach(table -> sequenceUse.updated(table, session));
         }
+    }
+
+    /** Keeps the serial keys of the transaction with this number from being given again, although it doesn't commit. */
+    public void spendKeys(long transaction, Session session) throws SQLException {
+        sequenceUse.keys.spend(transaction, cache, session);
     }
 
     public void set(ParsedSql sql, Session session) throws SQLException {

@@ -20,9 +20,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class SequenceUse {
 
-    /** An update changes nothing if it first has to catch up with AUTOINCREMENT. */
-    private static final int ATTEMPTS = 3;
-
     /** @param number a sequence's value or a rowid; empty if it is not known */
     private record Event(long order, OptionalLong number) {
         static final Event NONE = new Event(0, OptionalLong.empty());
@@ -37,6 +34,8 @@ final class SequenceUse {
 
     private final AtomicLong events = new AtomicLong();
 
+    final UncommittedKeys keys = new UncommittedKeys();
+
     void inserted(String table, OptionalLong rowid) {
         lastInserts.put(SqlNames.upper(table), new Event(events.incrementAndGet(), rowid));
     }
@@ -49,6 +48,7 @@ final class SequenceUse {
     void schemaChanged() {
         lastCalls.clear();
         lastInserts.clear();
+        keys.forget();
     }
 
     /** Runs one of the three functions, and returns its result. */
@@ -107,25 +107,21 @@ final class SequenceUse {
 
     /** Empty if the value must be drawn within the transaction, which then also reports any error. */
     private OptionalLong drawOutside(String name, List<Use> uses, Compatibility.Session session) throws SQLException {
+        // In a serializable transaction, the values that a trigger has drawn are not committed yet.
         boolean mayHoldLock = updaters.getOrDefault(SqlNames.upper(name), -1L) == session.transactionNumber()
-                || !uses.stream().allMatch(Use::isAutoincrement);
+                || !(session.isReadCommitted() || uses.stream().allMatch(Use::isAutoincrement));
         Optional<TableKeys.Query> outside = mayHoldLock ? Optional.empty() : session.outsideTransaction();
         if (outside.isEmpty()) {
             return OptionalLong.empty();
         }
-        long ownRowid = Long.MIN_VALUE;
-        for (Use use : uses) { // the sequence can't see the transaction's own rows
-            ownRowid = number(session.run("SELECT seq FROM sqlite_sequence WHERE name = ?", use.table()))
-                    .orElse(ownRowid);
-        }
-        String draw = "UPDATE %s SET next_val = max(next_val, ? + 1) + increment_by RETURNING next_val - increment_by"
-                .formatted(quote(name));
-        OptionalLong drawn = OptionalLong.empty();
-        try {
-            for (int i = 0; i < ATTEMPTS && drawn.isEmpty(); i++) {
-                drawn = number(outside.get().run(draw, ownRowid));
+        long ownKey = Long.MIN_VALUE;
+        for (Use use : uses) { // a leader of 770c1ad6 doesn't show a sequence the keys of uncommitted rows
+            if (use.isAutoincrement()) {
+                ownKey = keys.lastIn(use.table(), session.transactionNumber()).orElse(ownKey);
             }
-            return drawn;
+        }
+        try {
+            return Sequences.draw(name, 1, ownKey, uses, outside.get());
         } catch (SQLException e) {
             return OptionalLong.empty(); // if it was drawn after all, the sequence merely has a gap
         }

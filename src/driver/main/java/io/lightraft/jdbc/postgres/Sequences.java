@@ -3,6 +3,7 @@ package io.lightraft.jdbc.postgres;
 import static io.lightraft.jdbc.keys.RebuildScript.literal;
 import static io.lightraft.jdbc.text.SqlNames.quote;
 
+import io.lightraft.jdbc.keys.TableKeys;
 import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.text.CreateTable.Column;
 import io.lightraft.jdbc.text.SqlNames;
@@ -11,6 +12,7 @@ import java.sql.SQLSyntaxErrorException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -191,8 +193,29 @@ final class Sequences {
 
     /** Takes some values, and returns the first. */
     private long draw(String name, long count) throws SQLException {
-        set(name, "next_val = next_val + increment_by * " + count);
-        return read(name, "next_val - increment_by * " + count);
+        OptionalLong first = draw(name, count, Long.MIN_VALUE, uses(name), schema::rows);
+        return first.isPresent() ? first.getAsLong() : read(name, "next_val"); // which reports the missing row
+    }
+
+    /**
+     * Takes some values with one statement, and returns the first. Empty if the sequence has no row.
+     *
+     * @param last a key that the values must pass
+     */
+    static OptionalLong draw(String name, long count, long last, List<Use> uses, TableKeys.Query writer)
+            throws SQLException {
+        // An update does nothing else if it has to catch up with AUTOINCREMENT, so this one meets its row twice.
+        String sql = uses.stream().anyMatch(Use::isAutoincrement)
+                ? """
+                INSERT INTO %1$s(rowid, next_val) SELECT s.rowid, n FROM %1$s s, (SELECT 0 AS n UNION ALL SELECT ?1) WHERE TRUE
+                ON CONFLICT DO UPDATE SET next_val = max(next_val, ?2 + 1) + increment_by * excluded.next_val
+                """
+                : "UPDATE %s SET next_val = max(next_val, ?2 + 1) + increment_by * ?1 ";
+        return writer.run(sql.formatted(quote(name)) + "RETURNING next_val - increment_by * ?1", count, last).stream()
+                .map(row -> row[0])
+                .filter(Number.class::isInstance)
+                .mapToLong(value -> ((Number) value).longValue())
+                .max();
     }
 
     /** Takes a value for each row of a table, and returns the SQL that gives each row its own. */

@@ -8,10 +8,16 @@ import io.lightraft.jdbc.OneNode;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -141,6 +147,88 @@ class ConcurrentSequenceTests {
         on(first).execute("INSERT INTO parent(name) VALUES('x'); DELETE FROM parent");
 
         assertThat(value(first, "nextval('parent_id_seq')")).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {Connection.TRANSACTION_READ_COMMITTED, Connection.TRANSACTION_SERIALIZABLE})
+    void aSequencePassesTheKeysOfOpenTransactions(int isolation) throws SQLException {
+        second.setTransactionIsolation(isolation);
+        beginBoth();
+
+        on(first).update("INSERT INTO parent(name) VALUES('a'), ('b')");
+        on(second).update("INSERT INTO parent VALUES(nextval('parent_id_seq'), 'c')");
+        on(first).update("INSERT INTO parent(name) VALUES('d')");
+        on(second).update("INSERT INTO parent(name) VALUES('e')");
+        on(first).update("INSERT INTO parent VALUES(nextval('parent_id_seq'), 'f')");
+        second.commit();
+        first.commit();
+
+        assertThat(on(first).queryForList("SELECT id || name FROM parent ORDER BY id", String.class))
+                .containsExactly("1a", "2b", "3c", "4d", "5e", "6f");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "INSERT INTO parent(name) VALUES('x') RETURNING id",
+                "INSERT INTO parent VALUES(DEFAULT, 'x') RETURNING id",
+                "INSERT INTO ticket(name) VALUES('x') RETURNING number",
+                "SELECT nextval('ticket_number_seq')"
+            })
+    void noRollbackFreesAValue(String draw) throws SQLException {
+        List<Long> drawn = new ArrayList<>();
+        first.setAutoCommit(false);
+        drawn.add(on(first).queryForObject(draw, Long.class));
+        first.rollback();
+        Savepoint before = first.setSavepoint();
+        drawn.add(on(first).queryForObject(draw, Long.class));
+        first.rollback(before);
+        drawn.add(on(first).queryForObject(draw, Long.class));
+        first.rollback();
+        drawn.add(on(second).queryForObject(draw, Long.class));
+
+        assertThat(drawn).containsExactly(1L, 2L, 3L, 4L);
+    }
+
+    @Test
+    void aSuppliedKeyThatIsRolledBackDoesNotMoveTheSequence() {
+        on(first).execute("BEGIN; INSERT INTO parent VALUES(1000, 'x'); ROLLBACK");
+
+        assertThat(value(second, "nextval('parent_id_seq')")).isOne();
+    }
+
+    @Test
+    void defaultsAndNextvalGiveNoValueTwiceUnderLoad() throws Exception {
+        List<Callable<List<Long>>> clients = new ArrayList<>();
+        for (String draw :
+                List.of("INSERT INTO parent(name) VALUES('x') RETURNING id", "SELECT nextval('parent_id_seq')")) {
+            for (boolean autoCommit : List.of(true, false)) {
+                clients.add(() -> drawRepeatedly(draw, autoCommit));
+            }
+        }
+        List<Long> drawn = new ArrayList<>();
+        ExecutorService threads = Executors.newFixedThreadPool(clients.size());
+        try {
+            for (Future<List<Long>> client : threads.invokeAll(clients)) {
+                drawn.addAll(client.get());
+            }
+        } finally {
+            threads.shutdown();
+        }
+
+        assertThat(drawn).doesNotHaveDuplicates();
+    }
+
+    private List<Long> drawRepeatedly(String draw, boolean autoCommit) throws SQLException {
+        List<Long> drawn = new ArrayList<>();
+        try (Connection own = node.connect(OPTIONS)) {
+            own.setAutoCommit(autoCommit);
+            while (drawn.size() < 40) {
+                drawn.add(on(own).queryForObject(draw, Long.class));
+                on(own).execute(drawn.size() % 3 == 0 ? "ROLLBACK" : "COMMIT");
+            }
+        }
+        return drawn;
     }
 
     @Test
@@ -281,7 +369,7 @@ class ConcurrentSequenceTests {
         return Seeds.upTo(10);
     }
 
-    /** Under READ COMMITTED most values are drawn outside the transaction, and in a serializable one none is. */
+    /** Values are drawn outside the transaction, but within it after {@code setval}. */
     @ParameterizedTest
     @MethodSource("seeds")
     void bothWaysOfDrawingCountAlike(long seed) throws SQLException {

@@ -162,6 +162,9 @@ public final class Capture {
             if (text.table().equals(WriteAccess.SEQUENCES)) {
                 touched.saveSequences();
             }
+            for (String table : loaded.followedBy(text.table())) {
+                touched.passAbsentRowids(table);
+            }
             StatementResult result = runWith(touched, lockingMetRows(text, sql, loaded), write);
             boolean hasFailed = result instanceof StatementResult.Failed;
             if (assumesHooks && !wasCalled && !schema.isLoaded()) {

@@ -250,6 +250,21 @@ final class HookSchema {
         return target.type() == SchemaObject.Type.VIEW ? Optional.empty() : Optional.of(whyUnhooked(target));
     }
 
+    /** Returns the tables whose counters of AUTOINCREMENT a sequence's triggers follow. None for any other table. */
+    List<String> followedBy(String sequence) {
+        StoredTable table = hooked.get(sequence);
+        if (table == null || !table.isSequence()) {
+            return List.of();
+        }
+        return catalog.objectsOf(sequence).stream()
+                .filter(object -> object.type() == SchemaObject.Type.TRIGGER)
+                .flatMap(trigger -> catalog.objectsNamedIn(trigger.sql()).stream())
+                .filter(SchemaObject::hasAutoincrement)
+                .map(SchemaObject::name)
+                .distinct()
+                .toList();
+    }
+
     private static FallbackCause whyUnhooked(SchemaObject table) {
         if (table.isVirtualTable()) {
             return FallbackCause.VIRTUAL_TABLE;

@@ -111,6 +111,15 @@ final class TouchedRows implements AutoCloseable {
         }
     }
 
+    /** Raises a table's counter above the keys of uncommitted rows, so that its sequence doesn't give them again. */
+    void passAbsentRowids(String table) throws SQLException, CaptureRefusedException {
+        long highest = context.highestAbsentRowid().applyAsLong(table);
+        if (highest > Long.MIN_VALUE) {
+            saveSequences();
+            writer.execute("UPDATE main.sqlite_sequence SET seq = ?1 WHERE name = ?2 AND seq < ?1", highest, table);
+        }
+    }
+
     private Map<String, Long> readSequences() throws SQLException, CaptureRefusedException {
         Map<String, Long> counters = new TreeMap<>();
         for (List<@Nullable Object> row :
