@@ -61,7 +61,7 @@ public record FilledReturning(String insert, String query) {
         return insert == null ? List.of() : cache.derive(new LateColumns(insert.table()), lookups);
     }
 
-    /** @param sql in SQLite's SQL */
+    /** Splits a statement in SQLite's SQL, if it is such an INSERT. */
     public static Optional<FilledReturning> of(ParsedSql sql, TableKeys cache, TableKeys.Query lookups)
             throws SQLException {
         Insert text = sql.insert();

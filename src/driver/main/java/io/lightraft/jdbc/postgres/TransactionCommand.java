@@ -22,7 +22,7 @@ public sealed interface TransactionCommand {
     /** A BEGIN with words that only a node knows, such as IMMEDIATE. */
     record BeginOfSqlite() implements TransactionCommand {}
 
-    /** @param chains whether a transaction with the same modes follows */
+    /** COMMIT or ROLLBACK. If it chains, a transaction with the same modes follows. */
     record End(boolean commits, boolean chains) implements TransactionCommand {}
 
     /** SAVEPOINT, RELEASE or ROLLBACK TO. */

@@ -16,7 +16,7 @@ public final class PostgresValues {
 
     private PostgresValues() {}
 
-    /** @param value a Long, Double, String or byte[] */
+    /** Returns the text of one of SQLite's values. */
     public static String text(Object value, DeclaredType type) throws SQLException {
         if (value instanceof byte[] bytes) {
             return type.isUuid()
@@ -89,7 +89,7 @@ public final class PostgresValues {
 
     public static BigDecimal decimal(String text) throws SQLException {
         try {
-            return new BigDecimal(text);
+            return new BigDecimal(text.trim());
         } catch (NumberFormatException e) {
             throw noNumber(text);
         }

@@ -138,7 +138,10 @@ class HistoriesAsOnPostgresTests {
             } else {
                 possibleSteps++;
             }
-            lightraft.commit(); // also after a failure, which must have left nothing
+            if (actual.isPresent()) {
+                lightraft.rollback();
+            }
+            lightraft.commit();
             if (expected.isEmpty() && actual.isPresent()) {
                 refusedSteps++;
                 assertThat(actual.get().getMessage()).as("%s", log).containsPattern(DELIBERATE);

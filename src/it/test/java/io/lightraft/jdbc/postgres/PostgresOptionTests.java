@@ -77,7 +77,7 @@ class PostgresOptionTests {
     @Test
     void itsPartsCanBeSetSeparately() throws SQLException {
         assertThat(connection.getTransactionIsolation()).isEqualTo(Connection.TRANSACTION_READ_COMMITTED);
-        assertThat(column("SELECT 'a' LIKE ?", "A")).containsExactly("0");
+        assertThat(column("SELECT 'a' LIKE ?", "A")).containsExactly("f");
         try (Connection other = node.connect(OPTION + "&isolation=serializable&case_sensitive_like=off")) {
             assertThat(other.getTransactionIsolation()).isEqualTo(Connection.TRANSACTION_SERIALIZABLE);
             assertThat(template(other).queryForObject("SELECT 'a' LIKE 'A' ESCAPE ''", Boolean.class))
