@@ -5,8 +5,6 @@ import io.lightraft.jdbc.spring.Leftovers;
 import io.lightraft.jdbc.spring.SqliteDefaults;
 import io.lightraft.jdbc.value.CompatibilityMode;
 import javax.sql.DataSource;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -30,9 +28,6 @@ import org.springframework.core.env.MapPropertySource;
 @EnableConfigurationProperties(LightraftProperties.class)
 public class LightraftAutoConfiguration {
 
-    private static final Logger log = LoggerFactory.getLogger(LightraftAutoConfiguration.class);
-    private static final String POOL_INIT_SQL = "spring.datasource.hikari.connection-init-sql";
-
     @Bean(destroyMethod = "close")
     @ConditionalOnMissingBean
     EmbeddedNode lightraftNode(
@@ -47,13 +42,7 @@ public class LightraftAutoConfiguration {
     @ConditionalOnMissingBean
     @Conditional(OtherDatabase.NoOtherDatabaseCondition.class)
     DataSource dataSource(EmbeddedNode lightraftNode, Environment environment) {
-        if (environment.containsProperty(POOL_INIT_SQL)) {
-            log.warn(
-                    "{} is ignored, because the node's DataSource has no pool. Set SQLite's settings as properties,"
-                            + " such as lightraft.jdbc.case-sensitive-like=on",
-                    POOL_INIT_SQL);
-        }
-        return lightraftNode.dataSource();
+        return PoolSettings.applyTo(lightraftNode.dataSource(), environment);
     }
 
     /** Only services that are named like our properties: the application may use the variables of the others. */
