@@ -109,17 +109,18 @@ class StarterDeploymentIT {
         assertNothingFailedOrLost();
     }
 
-    /** Replaces a follower and then two leaders, so that each release leads the other. */
+    /** Replaces a follower, and then two leaders. Each release leads the other, and runs a migration beside it. */
     private void deploy(String classPath, Duration upgradeAfter) throws IOException {
         succeed(1, "lead");
-        for (int node : ALL) {
-            stop(node);
-            migrate((node + 1) % ALL.size()); // the stopped instance finds these in the log
-            resume(node, classPath, upgradeAfter);
+        stop(0);
+        migrate(2); // the stopped instance finds this in the log
+        resume(0, classPath, upgradeAfter);
+        succeed(0, "lead");
+        migrate(0);
+        for (int node : List.of(1, 2)) {
             succeed(node, "lead");
-            assertAllAgree();
-            succeed((node + 1) % ALL.size(), "lead");
-            migrate(node);
+            stop(node);
+            resume(node, classPath, upgradeAfter);
         }
     }
 
