@@ -22,8 +22,8 @@ public final class MySqlEscapes {
 
     private MySqlEscapes() {}
 
-    /** Whether the comments before a statement are those of such a dump. */
-    static boolean isHeader(String comments) {
+    /** Whether a text has one of the comments of such a dump. */
+    public static boolean isHeader(CharSequence comments) {
         return HEADER.matcher(comments).find();
     }
 

@@ -65,6 +65,7 @@ public final class StatementReader implements AutoCloseable {
     private static final int MAX_UNCLAIMED_BYTES = 6 << 20;
 
     private static final int FIRST_WORDS_BYTES = 60;
+    private static final int OPENING_BYTES = 200;
     private static final Pattern ONCE_WITH_KEY = Pattern.compile("(?i)\\.once\\s+\\S*[^\\s;]");
 
     /**
@@ -93,6 +94,9 @@ public final class StatementReader implements AutoCloseable {
     private int firstLine = 1;
     private int first = -1;
     private boolean encodingKnown;
+
+    /** The first bytes of the input outside quotes, with the comments that {@link #text} leaves out. */
+    private final StringBuilder opening = new StringBuilder();
 
     /** How the lines end, going by the first. Later ones in an LF script may have a CR that ends nothing. */
     private enum LineEnding {
@@ -169,6 +173,9 @@ public final class StatementReader implements AutoCloseable {
     }
 
     private void take(int b) throws IOException {
+        if (opening.length() < OPENING_BYTES && !scanner.isWithinQuotes()) {
+            opening.append((char) b);
+        }
         boolean newline = b == '\n';
         if (newline && length > prefix && text[length - 1] == '\r') {
             length--; // drops the CR even within string literals, as sqlite3's shell does
@@ -267,7 +274,7 @@ public final class StatementReader implements AutoCloseable {
         String problem = sent.indexOf('\0') >= 0
                 ? "a NUL character"
                 : sent.indexOf('\uFFFD') >= 0 ? problemOfEncoding(ByteBuffer.wrap(text, 0, length)) : "";
-        if (problem.isEmpty() && MySqlEscapes.areIn(sent, /* followsHeader= */ false)) {
+        if (problem.isEmpty() && sent.indexOf('\\') >= 0 && MySqlEscapes.areIn(sent, MySqlEscapes.isHeader(opening))) {
             problem = MySqlEscapes.PROBLEM;
         }
         if (length > USUAL_BYTES) {

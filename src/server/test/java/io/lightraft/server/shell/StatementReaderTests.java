@@ -142,12 +142,10 @@ class StatementReaderTests {
                         "12! not run because the input ended before its semicolon: SELECT");
     }
 
-    @Test
-    void theRowsOfAMySqlDumpAreNotRunIfTheyHaveEscapes() throws IOException {
-        assertThat(cut("INSERT INTO `t` VALUES ('a\\nb');", 1000))
-                .singleElement()
-                .asString()
-                .contains("1! ", "backslash escapes");
+    @ParameterizedTest
+    @ValueSource(strings = {"\nINSERT INTO `t`", "-- MySQL dump 10.13\nINSERT INTO t"})
+    void theRowsOfAMySqlDumpAreNotRunIfTheyHaveEscapes(String start) throws IOException {
+        assertThat(cut(start + " VALUES ('a\\nb');", 1000)).last().asString().contains("2! ", "backslash escapes");
     }
 
     @Test
