@@ -19,6 +19,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -188,7 +189,8 @@ class StarterDeploymentIT {
         System.out.println(acknowledged.size() + " payments were acknowledged");
         for (int node : ALL) {
             assertThat(said(node, DeployedInstance.NOT_PAID)).isEmpty();
-            assertThat(read(node, "SELECT id FROM payment")).containsAll(acknowledged);
+            Set<String> stored = Set.copyOf(read(node, "SELECT id FROM payment"));
+            assertThat(acknowledged).allMatch(stored::contains);
             assertThat(read(node, "SELECT sum(balance) - (SELECT count(*) FROM payment) FROM account"))
                     .containsExactly("0");
             // A repair would hide a difference.
