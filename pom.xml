@@ -17,8 +17,11 @@
   <name>Lightraft Parent</name>
   <description>SQLite, replicated with Raft, for the JVM</description>
 
-  <!-- Empty, or Spring Boot's licence would be inherited. -->
+  <!-- Empty, or Spring Boot's would be inherited. Maven Central needs all four. -->
+  <url/>
   <licenses><license/></licenses>
+  <developers><developer/></developers>
+  <scm><connection/><developerConnection/><url/></scm>
 
   <!-- Modules after src/cli don't delay spring-boot:run. -->
   <modules>
@@ -265,6 +268,9 @@
               <pomElements>
                 <name>expand</name>
                 <description>expand</description>
+                <url>expand</url>
+                <developers>expand</developers>
+                <scm>expand</scm>
                 <profiles>remove</profiles>
               </pomElements>
             </configuration>
@@ -333,6 +339,27 @@
       <id>run</id>
       <build>
         <directory>${root}/target/run/${project.artifactId}</directory>
+      </build>
+    </profile>
+    <!-- Signs what is deployed, as Maven Central demands. This runs after the sources and the Javadoc are built. -->
+    <profile>
+      <id>central</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-gpg-plugin</artifactId>
+            <version>3.2.8</version>
+            <executions>
+              <execution>
+                <phase>install</phase>
+                <goals><goal>sign</goal></goals>
+                <configuration>
+                  <skip>${maven.deploy.skip}</skip>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
       </build>
     </profile>
     <profile>
