@@ -118,6 +118,7 @@ final class PostgresExecution implements Runner {
 
     @Override
     public List<Executed> runBatch(List<BoundStatement> given) throws SQLException {
+        requireSingleStatements(given);
         List<Executed> executed = new ArrayList<>();
         boolean needsTransaction = AllOrNothing.needsTransaction(session)
                 && anyStandsAlone(given)
@@ -137,6 +138,18 @@ final class PostgresExecution implements Runner {
             }
             long[] counts = needsTransaction ? new long[0] : Execution.countsBefore(e, executed);
             throw new BatchUpdateException(e.getMessage(), e.getSQLState(), e.getErrorCode(), counts, e);
+        }
+    }
+
+    /** An entry has one count, and the driver would interpret only its first statement. */
+    private static void requireSingleStatements(List<BoundStatement> batch) throws BatchUpdateException {
+        for (BoundStatement entry : batch) {
+            if (entry.values().isEmpty() && entry.parsed().statements().size() > 1) {
+                throw new BatchUpdateException(
+                        "An entry of a batch has several statements. Add each by itself, or use execute().",
+                        SqlStates.SYNTAX_ERROR,
+                        new int[0]);
+            }
         }
     }
 

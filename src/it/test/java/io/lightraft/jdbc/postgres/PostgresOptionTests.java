@@ -524,6 +524,8 @@ class PostgresOptionTests {
                     {insert: {tableName: t, columns: [{column: {name: n, valueSequenceNext: s}}]}},
                     {insert: {tableName: t, columns: [{column: {name: n, valueNumeric: 7}}]}}]}
                 - changeSet: {id: b, author: a, changes: [], preConditions: [
+                    {not: [{columnExists: {tableName: t, columnName: missing}}]},
+                    {columnExists: {tableName: t, columnName: n}},
                     {sqlCheck: {expectedResult: t, sql: "select exists(select 1 from pg_tables where tablename = 't')"}},
                     {sqlCheck: {expectedResult: f, sql: 'select count(*) = 0 from t'}},
                     {sqlCheck: {expectedResult: 1, sql: 'select min(id) from t'}}]}""");

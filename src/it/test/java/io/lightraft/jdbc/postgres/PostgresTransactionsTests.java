@@ -179,6 +179,15 @@ class PostgresTransactionsTests {
     }
 
     @Test
+    void noStatementOfABatchsEntryIsLeftOut() throws SQLException {
+        try (Statement batch = connection.createStatement()) {
+            batch.addBatch("COMMIT; DELETE FROM t");
+
+            assertThatThrownBy(batch::executeBatch).hasMessageContaining("several statements");
+        }
+    }
+
+    @Test
     void aLevelMustBeChosenFirst() throws SQLException {
         sum(connection);
 
