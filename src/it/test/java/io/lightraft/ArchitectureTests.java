@@ -290,7 +290,7 @@ class ArchitectureTests {
         Set<String> settled = new HashSet<>();
         for (Method question : Rules.class.getMethods()) {
             boolean isQuestion = question.getReturnType() == boolean.class && question.getParameterCount() == 0;
-            if (isQuestion && (boolean) question.invoke(new Rules(10))) {
+            if (isQuestion && (boolean) question.invoke(Rules.FLOOR)) {
                 settled.add(question.getName());
             }
         }
