@@ -8,6 +8,7 @@ import java.sql.SQLSyntaxErrorException;
 import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Finds the construct of PostgreSQL or H2 for which SQLite has refused a statement, and says what to write instead. */
@@ -28,14 +29,17 @@ public final class Untranslated {
         }
 
         Optional<Range> findIn(Tokens tokens) {
+            Matcher matcher = words.matcher("");
             for (int first = 0; first < tokens.size(); first++) {
                 if (tokens.is(first - 1, "INTO", "REFERENCES", "TABLE", "EXISTS", ".")) {
                     continue; // a table may have the name of a function
                 }
                 StringJoiner read = new StringJoiner(" ");
                 for (int last = first; last < Math.min(first + MAX_WORDS, tokens.size()); last++) {
-                    if (words.matcher(read.add(tokens.word(last)).toString()).matches()) {
+                    if (matcher.reset(read.add(tokens.word(last)).toString()).matches()) {
                         return Optional.of(new Range(first, last));
+                    } else if (!matcher.hitEnd()) {
+                        break; // no further word can help
                     }
                 }
             }
