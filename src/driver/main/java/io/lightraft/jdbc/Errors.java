@@ -61,7 +61,7 @@ final class Errors {
     }
 
     private static final Pattern MISSING_FUNCTION = Pattern.compile(
-            "(?i)no such (?:function: |table: (?=unnest\\b|jsonb?_(?:array_elements|each_text)))(\\w+)");
+            "(?i)no such (?:function: |table: (?=unnest\\b|regexp_|jsonb?_(?:array_elements|each_text|object_keys|populate_|to_record|path_)))(\\w+)");
 
     private Errors() {}
 

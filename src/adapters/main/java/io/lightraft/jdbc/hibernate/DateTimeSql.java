@@ -134,7 +134,7 @@ final class DateTimeSql {
     }
 
     private static String addNanos(String amount, Operand to) {
-        String total = "(" + to.nanos() + "+cast(" + amount + " as integer))";
+        String total = "(" + to.nanos() + "+cast(" + amount + " as bigint))";
         // The remainder of a floor division, because SQLite's % is negative for a negative total.
         String nanos = "((" + total + "%" + BILLION + "+" + BILLION + ")%" + BILLION + ")";
         String shifted = to.kind.function + "(" + to.withoutFraction() + ",((" + total + "-" + nanos + ")/" + BILLION

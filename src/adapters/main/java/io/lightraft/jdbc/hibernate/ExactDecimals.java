@@ -83,7 +83,7 @@ final class ExactDecimals {
             String rounded = reduced("round", String.valueOf(ExpressionScales.ofCast(target)));
             renderAround(value, "cast(" + rounded + " as numeric)", List.of(value, scaleOf(value)));
         } else if (isDecimal(value) && isInteger(target)) {
-            renderAround(value, "cast(" + reduced("round", "0") + " as integer)", List.of(value, scaleOf(value)));
+            renderAround(value, "cast(" + reduced("round", "0") + " as bigint)", List.of(value, scaleOf(value)));
         } else if (isDecimal(value)
                 && target.getExpressionType()
                         .getSingleJdbcMapping()

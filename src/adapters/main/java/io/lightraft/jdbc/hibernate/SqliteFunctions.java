@@ -47,7 +47,7 @@ final class SqliteFunctions {
         define("bit_length", Integer.class, "(octet_length(?1)*8)", STRING);
         define("ascii", Integer.class, "unicode(?1)", STRING);
         define("left", String.class, "substr(?1,1,?2)", STRING, INTEGER);
-        define("right", String.class, "substr(?1,-(?2),?2)", STRING, INTEGER);
+        define("right", String.class, "substr(?1,max(length(?1)-(?2),0)+1)", STRING, INTEGER);
         define("repeat", String.class, repeat("?1", "?2"), STRING, INTEGER);
         String found = "instr(substr(?2,?3),?1)";
         registry.registerBinaryTernaryPattern(

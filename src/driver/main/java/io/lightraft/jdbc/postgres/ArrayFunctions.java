@@ -59,6 +59,19 @@ final class ArrayFunctions {
                 && (comparison.operator() + set.function()).matches("=ANY|<>ALL");
     }
 
+    /** SQLite would skip the word ALL in {@code LIKE ALL (…)}. */
+    static void requireSearch(Invocation quantifier) throws SQLException {
+        boolean isSearched = quantifier.expressions().arrays.searches.keySet().stream()
+                .anyMatch(search -> ((Binary) search)
+                        .right()
+                        .span()
+                        .equals(quantifier.node().span()));
+        if (!isSearched) {
+            throw quantifier.refusal("Write = ANY or <> ALL. Otherwise compare with min or max of the values, or join a"
+                    + " condition for each with OR or AND.");
+        }
+    }
+
     void bind(Binary search) throws SQLException {
         Expression array = ((Call) search.right()).arguments().get(0);
         Expression uncast = array.bare() instanceof Cast cast ? cast.value().bare() : array.bare();

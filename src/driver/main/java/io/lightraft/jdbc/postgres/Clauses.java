@@ -25,6 +25,7 @@ import io.lightraft.jdbc.syntax.SyntaxTree;
 import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.text.QueryColumns;
 import io.lightraft.jdbc.text.SqlNames;
+import io.lightraft.jdbc.text.TableColumn;
 import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
 import java.util.HashMap;
@@ -232,11 +233,31 @@ final class Clauses {
         if (insert.overriding().isPresent()) {
             out.replace(insert.overriding().get(), "");
         }
+        listLeadingColumns(insert);
         for (Syntax.Upsert upsert : insert.upserts()) {
             if (upsert.constraint().isPresent()) {
                 out.replace(
                         upsert.constraint().get().whole(),
                         keyNamed(upsert.constraint().get(), insert.table()));
+            }
+        }
+    }
+
+    /** Without a list of columns, PostgreSQL takes fewer values than the table has columns. */
+    private void listLeadingColumns(Syntax.Insert insert) throws SQLException {
+        if (insert.columns().isEmpty()
+                && insert.rows().isPresent()
+                && insert.rows().get().arms().get(0) instanceof Syntax.Values values) {
+            int count = values.rows().get(0).items().size();
+            List<TableColumn> all =
+                    binding.catalog().columns(insert.table().name().text());
+            if (count < all.size() && all.stream().noneMatch(TableColumn::isGenerated)) {
+                out.wrap(
+                        insert.table(),
+                        "",
+                        all.subList(0, count).stream()
+                                .map(column -> SqlNames.quote(column.name()))
+                                .collect(Collectors.joining(", ", " (", ")")));
             }
         }
     }

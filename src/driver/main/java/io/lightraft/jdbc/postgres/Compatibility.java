@@ -94,7 +94,9 @@ public final class Compatibility {
             Set<Integer> typedParameters,
             Set<Integer> exactParameters,
             Set<Integer> jsonParameters,
-            Map<Integer, DataType> castParameters) {}
+            Map<Integer, DataType> castParameters,
+            Map<Integer, DataType> expectedParameters,
+            RepeatedKeys keys) {}
 
     /** What a {@link Rewritten} depends on, besides the schema. */
     private record Rewriting(String sql, DataStatement.Settings settings, boolean isView)
@@ -108,7 +110,16 @@ public final class Compatibility {
                 if (binding.isEmpty()) {
                     Expressions.refuseIfOnlySqliteReads(sql, written.tree(Dialect.SQLITE));
                     TypedSql unchanged = TypedSql.unchanged(ParsedSql.of(sql));
-                    return new Rewritten(unchanged, "", unchanged, Set.of(), Set.of(), Set.of(), Map.of());
+                    return new Rewritten(
+                            unchanged,
+                            "",
+                            unchanged,
+                            Set.of(),
+                            Set.of(),
+                            Set.of(),
+                            Map.of(),
+                            Map.of(),
+                            RepeatedKeys.NONE);
                 }
                 DataStatement statement = new DataStatement(binding.get(), settings, isView);
                 Pass pass = statement.bind();
@@ -126,7 +137,9 @@ public final class Compatibility {
                         Set.copyOf(statement.typedParameters),
                         Set.copyOf(binding.get().types().exactParameters),
                         Set.copyOf(statement.jsonParameters),
-                        Map.copyOf(statement.castParameters));
+                        Map.copyOf(statement.castParameters),
+                        Map.copyOf(statement.expectedParameters),
+                        statement.upsertedKeys());
             } catch (Refusal refusal) {
                 throw refusal.within(sql);
             }
@@ -216,6 +229,10 @@ public final class Compatibility {
             }
             usual = cache.derive(rewriting(rows, new ParameterTypes(parameterTypes, Map.of()), givenKinds), query);
         }
+        for (Map.Entry<Integer, DataType> expected : usual.expectedParameters.entrySet()) {
+            Literals.requireOfParameter(values.apply(expected.getKey()), expected.getValue());
+        }
+        usual.keys.refuse(values);
         Map<Integer, Object> castValues = new HashMap<>();
         for (Map.Entry<Integer, DataType> cast : usual.castParameters.entrySet()) {
             castValue(values.apply(cast.getKey()), cast.getValue())

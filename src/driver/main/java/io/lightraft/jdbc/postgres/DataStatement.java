@@ -83,6 +83,7 @@ final class DataStatement implements DialectRules, Expressions.Context {
     private final Ordering ordering;
     private final Labels labels;
     private final RowErrors errors;
+    private final Ranges ranges;
     private final EnumOrder enums;
 
     /** The parameters on whose types the SQL depends: in sums, beside dates, and in values that become integers. */
@@ -96,6 +97,9 @@ final class DataStatement implements DialectRules, Expressions.Context {
 
     /** The types to which parameters are cast, also implicitly, by their numbers. */
     final Map<Integer, DataType> castParameters = new HashMap<>();
+
+    /** The types of which the values of parameters must be, by their numbers. */
+    final Map<Integer, DataType> expectedParameters = new HashMap<>();
 
     private final Set<Span> datesAmongTimestamps = new HashSet<>();
 
@@ -122,6 +126,7 @@ final class DataStatement implements DialectRules, Expressions.Context {
         ordering = new Ordering(binding, out);
         labels = new Labels(binding, out);
         errors = new RowErrors(expressions);
+        ranges = new Ranges(expressions);
         enums = new EnumOrder(binding, out);
         for (Syntax node : tree.nodes()) {
             if (node instanceof NamedQuery || node instanceof Derived) {
@@ -136,6 +141,7 @@ final class DataStatement implements DialectRules, Expressions.Context {
         IdentityHashMap<Syntax, TableColumn> storedValues = new IdentityHashMap<>();
         IdentityHashMap<Syntax, List<TableColumn>> storedQueries = new IdentityHashMap<>();
         writes.values.forEach(stored -> storedValues.put(stored.value(), stored.column()));
+        refuseGeneratedValues();
         for (Writes.StoredQuery stored : writes.queries) {
 
             List<Names.Column> row = names.columns(stored.query());
@@ -156,6 +162,12 @@ final class DataStatement implements DialectRules, Expressions.Context {
         labels.foldAliases();
         for (Syntax node : tree.nodes()) {
             expressions.bind(node);
+            GroupingChecks.check(binding, node);
+            if (node instanceof Cast cast
+                    && cast.value().bare() instanceof Parameter parameter
+                    && types.of(cast).isNumber()) {
+                expects(parameter, types.of(cast));
+            }
             if (node instanceof Cast cast && DataType.of(cast.type()).is(Kind.INTEGER)) {
                 noteParametersOf(cast);
             } else if (node instanceof Cast cast
@@ -234,6 +246,7 @@ final class DataStatement implements DialectRules, Expressions.Context {
             ordering.translateWithin(node);
         }
         expressions.rewrite(node);
+        ranges.guard(node);
         if (node instanceof Expression value) {
             out.convert(value, toLabel);
         } else {
@@ -261,6 +274,33 @@ final class DataStatement implements DialectRules, Expressions.Context {
                 QueryColumns.fixRandomValuesOf(query, out);
             }
         }
+    }
+
+    private void refuseGeneratedValues() throws SQLException {
+        int overridden = tree.root() instanceof Syntax.Insert insert
+                        && insert.overriding().isPresent()
+                ? insert.rows().map(rows -> rows.span().end()).orElse(0)
+                : 0;
+        List<TableColumn> given = new ArrayList<>();
+        writes.values.stream()
+                .filter(stored -> !stored.value().isLiteral(Literal.Kind.DEFAULT)
+                        && stored.value().span().end() > overridden)
+                .forEach(stored -> given.add(stored.column()));
+        writes.queries.stream()
+                .filter(stored -> stored.query().span().end() > overridden)
+                .forEach(stored -> given.addAll(stored.columns()));
+        for (TableColumn column : given) {
+            if (column.declaration().isAlwaysGenerated()) {
+                throw Invalid.statement(
+                        Invalid.GENERATED_ALWAYS,
+                        "The column " + column + " is GENERATED ALWAYS, and takes no value. Leave it out, or insert"
+                                + " with OVERRIDING SYSTEM VALUE.");
+            }
+        }
+    }
+
+    RepeatedKeys upsertedKeys() {
+        return RepeatedKeys.of(tree.root(), writes);
     }
 
     /** Returns the dates that an arm of a UNION selects where another has a timestamp. */
@@ -347,6 +387,8 @@ final class DataStatement implements DialectRules, Expressions.Context {
             noteParametersOf(value);
         }
         requireKnownDate(value, type);
+        expressions.checks.assign(value, column, columns.typeOf(column));
+        ranges.noteStored(value, column, type);
         DataType element = type.is(Kind.ARRAY) ? elementsOf(column) : DataType.UNKNOWN;
         if (value.bare() instanceof Parameter parameter) {
             takesType(parameter, element.is(Kind.UNKNOWN) ? type : DataType.arrayOf(element));
@@ -403,6 +445,13 @@ final class DataStatement implements DialectRules, Expressions.Context {
                     == selected.origins().size();
             DataType from =
                     isConverted ? DataType.UNKNOWN : types.typed(selected).type();
+            TableColumn target = targets.get(conversions.size());
+            for (Expression value : ownValues(selected, query)) {
+                expressions.checks.assign(value, target, columns.typeOf(target));
+            }
+            if (ownValues(selected, query).isEmpty()) {
+                expressions.checks.assign(types.typed(selected), target, columns.typeOf(target));
+            }
             Conversion cast = value -> Fragment.plain(casts.assign(new Value(value, from), to));
             Fragment column = Fragment.plain(SqlNames.quote(selected.name()));
             conversions.add(cast.of(column).equals(column) ? Conversion.NONE : cast);
@@ -532,6 +581,33 @@ final class DataStatement implements DialectRules, Expressions.Context {
         if (type.is(Kind.DATE, Kind.ARRAY) && tree.source(parameter).equals("?")) {
             castParameters.put(parameter.number(), type);
         }
+    }
+
+    @Override
+    public void expects(Parameter parameter, DataType type) {
+        if (!type.is(Kind.TEXT, Kind.BYTES, Kind.ARRAY)) {
+            expectedParameters.put(parameter.number(), type);
+        }
+    }
+
+    @Override
+    public void requireLabel(String text, Expression other) throws SQLException {
+        List<String> known = enums.labelsOf(List.of(other));
+        if (!known.isEmpty() && !known.contains(SqlNames.literal(text))) {
+            throw Invalid.value(
+                    Invalid.TEXT_REPRESENTATION,
+                    SqlNames.literal(text) + " is no label of its enum. Use one of " + String.join(", ", known) + ".");
+        }
+    }
+
+    @Override
+    public boolean isIndexedAs(String sql) throws SQLException {
+        for (String table : tables) {
+            if (indexed.containsPrinted(table, sql)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     @Override

@@ -108,9 +108,7 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
             case "BIT" -> type.precision() <= 1 ? BOOLEAN : UNKNOWN;
             case "TINYINT" -> integer("TINYINT", Byte.SIZE);
             case "SMALLINT", "INT2", "SMALLSERIAL" -> integer("SMALLINT", Short.SIZE);
-            case "INTEGER" ->
-                integer("INTEGER", Long.SIZE); // Spring Session's script for SQLite has milliseconds in it
-            case "INT", "INT4", "MEDIUMINT", "SERIAL", "SERIAL4" -> integer("INTEGER", Integer.SIZE);
+            case "INTEGER", "INT", "INT4", "MEDIUMINT", "SERIAL", "SERIAL4" -> integer("INTEGER", Integer.SIZE);
             case "BIGINT", "INT8", "LONG", "BIGSERIAL", "SERIAL8", "IDENTITY" -> BIGINT;
             case "NUMERIC", "DECIMAL", "DEC", "NUMBER" -> decimal(type.precision(), type.scale());
             case "REAL", "FLOAT4", "FLOAT" -> plain(Kind.FLOAT, "FLOAT");

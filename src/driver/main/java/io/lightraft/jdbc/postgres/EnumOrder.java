@@ -56,7 +56,10 @@ final class EnumOrder {
     List<String> labelsOf(List<Expression> values) throws SQLException {
         for (Expression value : values) {
             List<String> labels = List.of();
-            if (value.bare() instanceof Cast cast && DataType.of(cast.type()).is(Kind.UNKNOWN)) {
+            if (value.bare() instanceof Cast cast
+                    && DataType.of(cast.type()).is(Kind.UNKNOWN)
+                    && binding.types().of(cast).is(Kind.TEXT)
+                    && !cast.type().equalsIgnoreCase("regclass")) {
                 labels = textsIn(binding.catalog().view(new Cursor(cast.type()).name()));
             } else if (binding.types().of(value).is(Kind.TEXT)) {
                 labels = labelsOf(binding.bases().of(value));

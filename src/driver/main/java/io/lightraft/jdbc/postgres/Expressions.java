@@ -48,7 +48,7 @@ import java.util.regex.Pattern;
 
 /**
  * Rewrites the expressions that SQLite would read differently: LIKE, casts, arithmetic on dates and decimals, the
- * current time, and names of schemas. What it doesn't know stays, for SQLite to run or refuse.
+ * current time, and names of schemas. {@link TypeChecks} has first refused what PostgreSQL has no rule for.
  */
 final class Expressions {
 
@@ -96,6 +96,17 @@ final class Expressions {
         /** Notes the type of what a parameter is stored in or compared with. */
         default void takesType(Parameter parameter, DataType type) {}
 
+        /** Notes that a parameter's value must be one of a type. */
+        default void expects(Parameter parameter, DataType type) {}
+
+        /** Refuses a text that is no label of another value's enum, if that has one. */
+        default void requireLabel(String text, Expression other) throws SQLException {}
+
+        /** Whether an index has this SQL, which is SQLite's. */
+        default boolean isIndexedAs(String sql) throws SQLException {
+            return false;
+        }
+
         /** Notes that the SQL depends on whether a parameter is a boolean, a number or a text. */
         default void becomesJson(Parameter parameter) {}
 
@@ -123,6 +134,7 @@ final class Expressions {
     final ArrayFunctions arrays;
     final JsonTexts jsonTexts;
     final Series series;
+    final TypeChecks checks;
 
     /** The places of the queries that UNION, INTERSECT or EXCEPT combine. */
     private final Set<Span> arms = new HashSet<>();
@@ -141,6 +153,7 @@ final class Expressions {
         arrays = new ArrayFunctions(this);
         jsonTexts = new JsonTexts(this);
         series = new Series(this);
+        checks = new TypeChecks(this);
         for (Query query : tree.all(Query.class)) {
             if (!query.operators().isEmpty()) {
                 query.arms().forEach(arm -> arms.add(arm.span()));
@@ -193,6 +206,7 @@ final class Expressions {
         } else if (!sides(node).isEmpty()) {
             implicit.compare((Expression) node, sides(node), /* returnsFirst= */ node instanceof Call);
         }
+        checks.check(node);
         if (node instanceof Case choice) {
             implicit.unify(choice, choice.results());
         } else if (node instanceof Call call) {

@@ -1,5 +1,8 @@
 package io.lightraft.jdbc.postgres;
 
+import io.lightraft.jdbc.syntax.Expression;
+import io.lightraft.jdbc.syntax.Expression.Call;
+import io.lightraft.jdbc.syntax.Expression.Literal;
 import io.lightraft.jdbc.text.SqlNames;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
@@ -20,6 +23,15 @@ public final class Failures {
     /** Returns an expression that fails when it is evaluated. */
     static String raise(String state, String message) {
         return "json_extract('{}', " + SqlNames.literal("SQLSTATE " + state + ": " + message) + ")";
+    }
+
+    /** Whether an expression of a stored view is one that {@link #raise} has written. */
+    static boolean isRaise(Expression value) {
+        return value instanceof Call call
+                && call.arguments().size() == 2
+                && call.arguments().get(1) instanceof Literal path
+                && call.function().equals("JSON_EXTRACT")
+                && path.value().startsWith("SQLSTATE ");
     }
 
     /** Returns the exception for a node's message, if such an expression has caused it. */

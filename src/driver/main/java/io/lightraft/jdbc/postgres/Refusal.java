@@ -49,7 +49,7 @@ public final class Refusal extends SQLFeatureNotSupportedException {
         return 1 + text.chars().limit(position).filter(c -> c == '\n').count();
     }
 
-    private static String shortened(String construct) {
+    static String shortened(String construct) {
         String line = construct.replaceAll("\\s+", " ");
         return line.length() > MAX_SHOWN_CHARS ? line.substring(0, MAX_SHOWN_CHARS) + "…" : line;
     }

@@ -51,13 +51,15 @@ final class Signatures {
         row("GREATEST", CHOSEN, call -> Choices.extreme(call, "max"));
         row("LEAST", CHOSEN, call -> Choices.extreme(call, "min"));
 
+        row("ANY ALL SOME", DataType.UNKNOWN, ArrayFunctions::requireSearch);
+
         // Numbers
         row("ABS", OF_ARGUMENT, KEPT);
         row("SIGN", OF_ARGUMENT, NumberFunctions::ofExactValue);
         row("FLOOR CEIL CEILING TRUNC", Types::ofRounded, NumberFunctions::ofExactValue);
         row("ROUND", Types::ofRounded, NumberFunctions::round, NumberFunctions::sentRound);
         row("MOD", Types::ofRemainder, NumberFunctions::mod, NumberFunctions::sentMod);
-        row("SQRT POWER EXP LN", DataType.DOUBLE, KEPT);
+        row("SQRT POWER EXP LN LOG LOG10 PI DEGREES RADIANS SIN COS TAN ASIN ACOS ATAN ATAN2", DataType.DOUBLE, KEPT);
         row("RANDOM", always(DataType.DOUBLE), NumberFunctions::random, call -> Sent.DECIMAL);
 
         // Aggregates and windows
@@ -66,7 +68,7 @@ final class Signatures {
         row("AVG", Types::ofAverage, KEPT);
         row("BOOL_OR", always(DataType.BOOLEAN), renamed("max"), ARGUMENT);
         row("BOOL_AND EVERY", always(DataType.BOOLEAN), renamed("min"), ARGUMENT);
-        row("STRING_AGG", DataType.UNKNOWN, TextFunctions::stringAgg);
+        row("STRING_AGG", DataType.TEXT, TextFunctions::stringAgg);
         row("ROW_NUMBER RANK DENSE_RANK", DataType.BIGINT, KEPT);
 
         // Texts
@@ -74,7 +76,8 @@ final class Signatures {
         row("UPPER", DataType.TEXT, renamed("unicode_upper"));
         row("LENGTH", DataType.INTEGER, KEPT);
         row("CHAR_LENGTH CHARACTER_LENGTH", DataType.INTEGER, renamed("length"));
-        row("TRIM SUBSTR REPLACE", DataType.TEXT, KEPT);
+        row("TRIM REPLACE REVERSE", DataType.TEXT, KEPT);
+        row("SUBSTR", DataType.TEXT, TextFunctions::substr);
         row("BTRIM LTRIM RTRIM", DataType.TEXT, TextFunctions::trim);
         row("SUBSTRING", DataType.TEXT, TextFunctions::substring);
         row("LEFT", DataType.TEXT, sql(2, "substr($1, 1, iif($2 < 0, max(length($1) + $2, 0), $2))"));

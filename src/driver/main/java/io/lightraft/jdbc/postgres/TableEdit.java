@@ -7,6 +7,7 @@ import io.lightraft.jdbc.syntax.SyntaxTree;
 import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.text.CreateTable.Column;
 import io.lightraft.jdbc.text.CreateTable.Constraint;
+import io.lightraft.jdbc.text.Declaration;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -82,7 +83,8 @@ final class TableEdit {
         table.columns().set(table.columns().indexOf(given), column);
         // Only SQLite has columns without a type.
         DataType dataType = type.isEmpty() ? DataType.UNKNOWN : tables.typeNamed(type);
-        setType(column, dataType);
+        boolean isSqlitesKey = plain.constraints().stream().anyMatch(Constraint::isAutoincrement);
+        setType(column, isSqlitesKey && dataType.declared().equals("INTEGER") ? DataType.WIDE_INTEGER : dataType);
         for (Constraint constraint : plain.constraints()) {
             addTo(column, dataType, constraint);
         }
@@ -177,6 +179,7 @@ final class TableEdit {
 
     /** @param clause SERIAL, AUTO_INCREMENT or GENERATED … AS IDENTITY, with its options */
     void makeIdentity(Column column, Cursor clause) throws SQLException {
+        boolean isAlways = clause.sees("GENERATED ALWAYS");
         clause.until("(");
         List<Cursor> items = clause.isAtEnd() ? List.of() : clause.group().items();
         List<String> written = items.stream().map(Cursor::rest).toList();
@@ -189,7 +192,20 @@ final class TableEdit {
                 column,
                 Sequences.asDefault(tables.sequences.createOwned(
                         name, SearchPath.commentOf(table.sql()), column.name(), new Cursor(options))));
+        setAlwaysGenerated(column, isAlways);
+    }
+
+    /** The name of a column's NOT NULL tells whether it is GENERATED ALWAYS. Returns whether that changes. */
+    static boolean setAlwaysGenerated(Column column, boolean isAlways) {
+        boolean changes = isAlways != Declaration.isAlwaysGenerated(column);
+        if (changes) {
+            column.remove("NOT");
+        }
+        if (changes && isAlways) {
+            column.add("CONSTRAINT " + quote(Declaration.ALWAYS_GENERATED) + " NOT NULL");
+        }
         requireValue(column);
+        return changes;
     }
 
     /** The limit of the type would refuse the text that stands for the next value. */

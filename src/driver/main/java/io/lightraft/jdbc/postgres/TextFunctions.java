@@ -1,6 +1,8 @@
 package io.lightraft.jdbc.postgres;
 
 import io.lightraft.jdbc.postgres.DataType.Kind;
+import io.lightraft.jdbc.syntax.Expression;
+import io.lightraft.jdbc.syntax.Expression.Literal;
 import io.lightraft.jdbc.syntax.Fragment;
 import io.lightraft.jdbc.text.SqlNames;
 import java.sql.SQLException;
@@ -18,7 +20,7 @@ final class TextFunctions {
 
     private static final Pattern GROUP = Pattern.compile("(?<!\\\\)\\((?!\\?)");
 
-    private static final Pattern POSTGRES_PATTERN = Pattern.compile("%(\\d+\\$|[IL])");
+    private static final Pattern POSTGRES_PATTERN = Pattern.compile("%[-*\\d]*[$IL]");
 
     private TextFunctions() {}
 
@@ -44,6 +46,8 @@ final class TextFunctions {
             throw call.refusal("Use only %s in its pattern. Write quote(x) for %L.");
         } else if (others.contains("%") || call.mayBeIndexed()) {
             return;
+        } else if (call.value(0).text().orElse("").replace("%%", "").split("%s", -1).length > call.count()) {
+            throw Invalid.value("22023", "format has too few arguments. Give it one for each %s.");
         }
         for (int i = 1; i < call.count(); i++) {
             call.expressions().out.replace(call.argument(i), asText(call, i));
@@ -79,7 +83,25 @@ final class TextFunctions {
                             ? "substr($1, max($2, 1))"
                             : "substr($1, max($2, 1), max($3 + min($2, 1) - 1, 0))");
         } else {
-            call.keep();
+            substr(call);
+        }
+    }
+
+    /** SQLite counts a negative start from the end, and a negative length backwards. */
+    static void substr(Invocation call) throws SQLException {
+        call.keep();
+        String advice = "Give it no negative start or length. For the end of a text, write right(text, n).";
+        for (int i = 1; i < call.count() && !call.expressions().isDefinition && !call.mayBeIndexed(); i++) {
+            Expression number = call.argument(i);
+            if (number.bare() instanceof Literal constant && constant.value().startsWith("-")) {
+                throw call.refusal(advice);
+            } else if (!(number.bare() instanceof Literal)
+                    && SequenceCalls.in(number).isEmpty()) {
+                String failure = Failures.raise("22011", "Invalid argument for substr. " + advice);
+                call.expressions()
+                        .out
+                        .convert(number, value -> value.in("CASE WHEN $1 < 0 THEN " + failure + " ELSE $1 END"));
+            }
         }
     }
 

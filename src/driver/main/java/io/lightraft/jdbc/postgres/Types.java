@@ -19,6 +19,7 @@ import io.lightraft.jdbc.syntax.Expression.Unary;
 import io.lightraft.jdbc.syntax.Names;
 import io.lightraft.jdbc.syntax.Nesting;
 import io.lightraft.jdbc.syntax.Syntax;
+import io.lightraft.jdbc.value.Decimals;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -75,7 +76,7 @@ final class Types {
 
     private static final Typed UNKNOWN = Typed.of(DataType.UNKNOWN);
     private static final Pattern PLAIN_DECIMAL = Pattern.compile("[+-]?\\d*\\.(\\d{0,30})");
-    private static final int DIGITS_OF_INT = 9;
+
     private static final Set<String> EDITS_TEXT = Set.of("SUBSTR", "REPLACE", "RTRIM");
 
     private final Names names;
@@ -154,7 +155,7 @@ final class Types {
     Typed oneOf(List<Expression> choices) throws SQLException {
         List<Typed> all = new ArrayList<>();
         for (Expression choice : choices) {
-            if (!choice.isLiteral(Literal.Kind.NULL)) {
+            if (!choice.isLiteral(Literal.Kind.NULL) && !Failures.isRaise(choice)) {
                 all.add(typed(choice));
             }
         }
@@ -198,7 +199,14 @@ final class Types {
         } else if (one.equals(DataType.LONG_SUM) || other.equals(DataType.LONG_SUM)) {
             return DataType.LONG_SUM;
         }
-        return isLong(one) || isLong(other) ? DataType.BIGINT : DataType.INTEGER;
+        if (isLong(one) || isLong(other)) {
+            return DataType.BIGINT;
+        }
+        // MySQL's and H2's tinyint is computed with as an integer.
+        int bits = Math.min(one.bits(), other.bits()) == Byte.SIZE
+                ? Math.max(Integer.SIZE, Math.max(one.bits(), other.bits()))
+                : Math.max(one.bits(), other.bits());
+        return DataType.integer(DataType.INTEGER.declared(), bits);
     }
 
     static boolean isLong(DataType type) {
@@ -240,7 +248,12 @@ final class Types {
     private static DataType ofLiteral(Literal literal) {
         return switch (literal.kind()) {
             case BOOLEAN -> DataType.BOOLEAN;
-            case INTEGER -> literal.value().length() > DIGITS_OF_INT + 1 ? DataType.BIGINT : DataType.INTEGER;
+            case INTEGER -> {
+                int bits = Decimals.parse(literal.value())
+                        .map(number -> number.toBigInteger().bitLength())
+                        .orElse(Integer.SIZE);
+                yield bits < Integer.SIZE ? DataType.INTEGER : bits < Long.SIZE ? DataType.BIGINT : DataType.NUMERIC;
+            }
             case DECIMAL -> {
                 Matcher number = PLAIN_DECIMAL.matcher(literal.value());
                 yield number.matches() ? DataType.ofScale(number.group(1).length()) : DataType.UNKNOWN;
@@ -265,7 +278,10 @@ final class Types {
         } else if (target.is(Kind.UNKNOWN)) {
             return dialect == Dialect.POSTGRESQL ? DataType.TEXT : target; // an enum, or else it is refused
         }
-        return isSqlites(cast) && !target.is(Kind.INTEGER, Kind.TEXT) ? DataType.UNKNOWN : target;
+        if (isSqlites(cast) && target.is(Kind.INTEGER)) {
+            return isLong(target) ? target : DataType.WIDE_INTEGER;
+        }
+        return isSqlites(cast) && !target.is(Kind.TEXT) ? DataType.UNKNOWN : target;
     }
 
     private DataType ofOperator(Binary operation) throws SQLException {
@@ -373,7 +389,8 @@ final class Types {
 
     /** Whatever number a parameter is, its product with a fraction is one too. */
     private DataType asOperand(Expression value, DataType other) throws SQLException {
-        boolean takesOther = value.bare() instanceof Parameter && other.is(Kind.DECIMAL, Kind.FLOAT);
+        boolean takesOther = (value.bare() instanceof Parameter && other.is(Kind.DECIMAL, Kind.FLOAT))
+                || (value.bare().isLiteral(Literal.Kind.TEXT) && other.isNumber());
         return takesOther && of(value).is(Kind.UNKNOWN) ? other : of(value);
     }
 

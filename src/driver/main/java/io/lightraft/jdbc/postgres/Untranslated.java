@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 public final class Untranslated {
 
     /** The most tokens that a construct has. */
-    private static final int MAX_WORDS = 4;
+    private static final int MAX_WORDS = 5;
 
     /** @param words matches tokens in upper case, with one space between them */
     private record Construct(Pattern words, String advice) {
@@ -119,12 +119,25 @@ public final class Untranslated {
             new Construct("I?LIKE (ANY|ALL) \\(", "Join a LIKE for each pattern with OR or AND."),
             new Construct("(= ALL|= SOME|(<>|!=) ANY) \\(", "Write = ANY, <> ALL, or EXISTS."),
             new Construct("SELECT (\\S+ ){1,2}INTO", "Write CREATE TABLE … AS SELECT."),
+            new Construct("SIMILAR", "Write substring(text FROM 'pattern') with a regular expression."),
+            new Construct("VARIADIC", "List the arguments."),
+            new Construct("OVERRIDING USER", "Leave the generated column out of the INSERT."),
+            new Construct("USING [<>]", "Write ASC or DESC."),
+            new Construct("SEARCH (DEPTH|BREADTH)|\\) CYCLE", "Keep the path in a column of the recursive query."),
+            new Construct(
+                    "(YEAR|DAY|HOUR|MINUTE) TO (MONTH|HOUR|MINUTE|SECOND)", "Name the units in the interval's text."),
+            new Construct("U &", "Write the characters themselves."),
+            new Construct("(EXECUTE|DEALLOCATE) \\S+", "Use a PreparedStatement."),
+            new Construct("AS (TRUE|FALSE)", "Put the alias in double quotes."),
+            new Construct(
+                    "(FROM|JOIN) \\w+ AS \\w+ \\(|(FROM|JOIN) \\w+ (?!WHERE|ON|USING|JOIN|AS)\\w+ \\(",
+                    "Rename the columns in a subquery."),
             new Construct("SHOW \\S+", "Settings can't be read. Leave the statement out."));
 
     private Untranslated() {}
 
     /**
-     * Returns a {@link Refusal} with the error as its cause, or the error itself if no construct is known.
+     * Returns a {@link Refusal} with the error as its cause, or the error with general advice if no construct is known.
      *
      * @param missing the name of the function that SQLite lacks, if that is the error
      */
@@ -140,13 +153,10 @@ public final class Untranslated {
                 return refusal;
             }
         }
-        return missing.isEmpty()
-                ? error
-                : new SQLSyntaxErrorException(
-                        error.getMessage()
-                                + ". Use one of SQLite's functions or of those that docs/postgresql.md lists, or compute the value in the application.",
-                        error.getSQLState(),
-                        error.getErrorCode(),
-                        error);
+        String advice = missing.isEmpty()
+                ? "Correct the statement, or write it with the syntax that docs/postgresql.md lists."
+                : "Use one of SQLite's functions or of those that docs/postgresql.md lists, or compute the value in the application.";
+        return new SQLSyntaxErrorException(
+                error.getMessage() + ". " + advice, error.getSQLState(), error.getErrorCode(), error);
     }
 }

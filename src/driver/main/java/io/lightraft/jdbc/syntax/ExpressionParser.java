@@ -24,9 +24,15 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The grammar of expressions, read by the precedence of their operators. */
 final class ExpressionParser {
+
+    private static final Set<String> LITERAL_TYPES =
+            Set.of(("DATE TIME TIMESTAMP TIMESTAMPTZ UUID INTERVAL BOOL BOOLEAN SMALLINT INT"
+                            + " INTEGER BIGINT INT2 INT4 INT8 NUMERIC DECIMAL REAL FLOAT4 FLOAT8 TEXT VARCHAR CHAR BYTEA JSON JSONB")
+                    .split(" "));
 
     private final String sql;
     private final TokenReader in;
@@ -323,8 +329,7 @@ final class ExpressionParser {
 
     /** To SQLite, {@code date 'day'} is a column with an alias. */
     private boolean seesTypedLiteral() {
-        if (dialect == Dialect.SQLITE
-                || !in.seesAny(0, "DATE", "TIME", "TIMESTAMP", "TIMESTAMPTZ", "UUID", "INTERVAL")) {
+        if (dialect == Dialect.SQLITE || !LITERAL_TYPES.contains(in.word(0))) {
             return false;
         }
         int ahead = in.word(1).equals("(") && in.peek(2).kind() == Kind.NUMBER ? 4 : 1;

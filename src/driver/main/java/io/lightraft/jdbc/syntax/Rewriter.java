@@ -193,7 +193,7 @@ public final class Rewriter {
                 .anyMatch(node -> node instanceof Call call && !call.isWindow() && isAggregate(call));
     }
 
-    private static boolean isAggregate(Call call) {
+    public static boolean isAggregate(Call call) {
         boolean isExtreme = call.function().equals("MIN") || call.function().equals("MAX");
         return isExtreme ? call.arguments().size() == 1 : AGGREGATES.contains(call.function());
     }

@@ -40,8 +40,7 @@ public record Declaration(String limit, String collation, boolean isKey, boolean
                 limitOf(column),
                 collation,
                 isKey,
-                column.constraints().stream()
-                        .anyMatch(constraint -> constraint.name().equals(ALWAYS_GENERATED)),
+                isAlwaysGenerated(column),
                 table.head().contains("/* in schema "));
     }
 
@@ -52,5 +51,10 @@ public record Declaration(String limit, String collation, boolean isKey, boolean
                 .map(limit -> limit.name().substring(limit.name().lastIndexOf(FITS) + FITS.length()))
                 .findFirst()
                 .orElse("");
+    }
+
+    public static boolean isAlwaysGenerated(CreateTable.Column column) {
+        return column.constraints().stream()
+                .anyMatch(constraint -> constraint.name().equals(ALWAYS_GENERATED));
     }
 }

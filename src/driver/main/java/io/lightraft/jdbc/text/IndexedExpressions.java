@@ -45,7 +45,7 @@ public final class IndexedExpressions {
     }
 
     /** Like {@link #contains}, for an expression that has been printed. */
-    boolean containsPrinted(String table, String sql) throws SQLException {
+    public boolean containsPrinted(String table, String sql) throws SQLException {
         Optional<SyntaxTree> tree = hasAny(table) ? SyntaxTree.parseDefinition(sql, Dialect.SQLITE) : Optional.empty();
         return tree.isPresent() && contains(table, tree.get().root());
     }

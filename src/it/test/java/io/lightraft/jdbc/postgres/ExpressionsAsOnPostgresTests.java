@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares nested expressions with PostgreSQL, and with the driver of the last release. */
@@ -101,6 +102,58 @@ class ExpressionsAsOnPostgresTests {
             }
         }
         softly.assertAll();
+    }
+
+    @Test
+    void whatPostgresRefusesFails() throws SQLException {
+        SoftAssertions softly = new SoftAssertions();
+        try (OneNode node = OneNode.shared();
+                Connection postgres = DriverManager.getConnection(server.newDatabase());
+                Connection lightraft = node.connect(OPTION)) {
+            for (long seed : Seeds.upTo(20)) {
+                NestedStatements statements = new NestedStatements(seed, /* hasFurtherForms= */ false);
+                createTables(statements, postgres, lightraft);
+                int wrong = 0;
+                for (int i = 0; i < 2 * STATEMENTS; i++) {
+                    Generated statement = statements.nextMistyped();
+                    if (answer(postgres, statement, ResultSet::getString) instanceof Failure expected
+                            && expected.state().startsWith("42")) {
+                        wrong++;
+                        softly.assertThat(answer(lightraft, statement, ResultSet::getString))
+                                .as("-Dseeds=%d: %s: %s", seed, statement, expected)
+                                .isInstanceOf(Failure.class);
+                    }
+                }
+                softly.assertThat(wrong)
+                        .as("-Dseeds=%d: wrong statements", seed)
+                        .isGreaterThan(STATEMENTS);
+            }
+        }
+        softly.assertAll();
+    }
+
+    @ParameterizedTest
+    @MethodSource("wrongValues")
+    void aParameterOfAnotherTypeFails(Generated statement) throws SQLException {
+        try (OneNode node = OneNode.shared();
+                Connection postgres = DriverManager.getConnection(server.newDatabase());
+                Connection lightraft = node.connect(OPTION)) {
+            createTables(new NestedStatements(1, /* hasFurtherForms= */ false), postgres, lightraft);
+
+            assertThat(answer(postgres, statement, ResultSet::getString)).isInstanceOf(Failure.class);
+            assertThat(answer(lightraft, statement, ResultSet::getString)).isInstanceOf(Failure.class);
+        }
+    }
+
+    static List<Generated> wrongValues() {
+        return List.of(
+                given("UPDATE a SET at = ?", 1_800_000_000_000L),
+                given("UPDATE a SET n = ?", "1.5"),
+                given("DELETE FROM a WHERE price < ?", "1,5"),
+                given("DELETE FROM a WHERE due > ?", 5),
+                given("DELETE FROM a WHERE n < ?", LocalDate.of(2026, 3, 1)),
+                given("SELECT CAST(? AS integer)", "A-7"),
+                given("INSERT INTO a(id, n) VALUES (?, 1), (?, 2) ON CONFLICT (id) DO UPDATE SET n = 3", 9, 9));
     }
 
     @Test

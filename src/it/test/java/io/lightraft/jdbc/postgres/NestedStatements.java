@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Generates queries and writes in PostgreSQL's SQL, with nested expressions and correlated subqueries. It uses only two
@@ -177,6 +178,27 @@ public final class NestedStatements {
     /** Returns a query whose meaning only the precedence of its operators tells. Its types may not match. */
     public Generated nextChain() {
         return new Generated("SELECT x.id, " + chain(oneOf(List.of(0, 4, 5, 5, 5)), 3) + " FROM a x", List.of());
+    }
+
+    /** Returns a statement whose operands are columns of any types, so that it is mostly wrong. */
+    Generated nextMistyped() {
+        List<String> forms = Stream.of(FORMS, SIGNATURE_FORMS, CHAINS, List.of(FOR_ANY_TYPE))
+                .flatMap(List::stream)
+                .flatMap(List::stream)
+                // Hibernate's dialect edits the texts of dates.
+                .filter(form -> !form.matches(".*(length|substr)\\(.*"))
+                .toList();
+        String value = HOLE.matcher(oneOf(forms)).replaceAll(hole -> "x." + oneOf(NAMES));
+        String other = oneOf(NAMES);
+        String sql = switch (random.nextInt(7)) {
+            case 0 -> "UPDATE a x SET " + other + " = " + value;
+            case 1 -> "DELETE FROM a x WHERE " + value;
+            case 2 -> "INSERT INTO a(id, " + other + ") SELECT x.id + 10, x." + oneOf(NAMES) + " FROM b x";
+            case 3 -> "SELECT " + value + " FROM a x GROUP BY x." + other;
+            case 4 -> "SELECT " + value + " FROM a x UNION SELECT " + other + " FROM b";
+            default -> "SELECT " + value + " FROM a x";
+        };
+        return new Generated(sql, List.of());
     }
 
     private String chain(int type, int depth) {

@@ -115,7 +115,7 @@ class PostgresOptionTests {
             SELECT id FROM t WHERE at @> '{}'                      | 2: @>                  | json_each
             SELECT id FROM t WHERE at @@ 'word'                    | 2: @@                  | FTS5
             SELECT id FROM t GROUP BY ROLLUP (id)                  | 2: ROLLUP              | UNION ALL
-            SELECT id FROM t WHERE id > ALL (SELECT 1)             | 2: > ALL               | min or max
+            SELECT id FROM t WHERE id > ALL (SELECT 1)             | 2: ALL (SELECT 1)      | min or max
             SELECT mode() WITHIN GROUP (ORDER BY id) FROM t        | 2: WITHIN GROUP        | median(x)
             SELECT id FROM t FETCH FIRST 1 ROW WITH TIES           | 2: WITH TIES           | rank()
             SELECT n FROM t, generate_series(1, t.id) n            | 2: generate_series     | longer series

@@ -1,0 +1,298 @@
+package io.lightraft.jdbc.postgres;
+
+import io.lightraft.jdbc.syntax.Expression;
+import io.lightraft.jdbc.syntax.Expression.Binary;
+import io.lightraft.jdbc.syntax.Expression.Call;
+import io.lightraft.jdbc.syntax.Expression.Collate;
+import io.lightraft.jdbc.syntax.Expression.Literal;
+import io.lightraft.jdbc.syntax.Expression.Reference;
+import io.lightraft.jdbc.syntax.Expression.Star;
+import io.lightraft.jdbc.syntax.Expression.Subquery;
+import io.lightraft.jdbc.syntax.Expression.Unary;
+import io.lightraft.jdbc.syntax.Name;
+import io.lightraft.jdbc.syntax.Names;
+import io.lightraft.jdbc.syntax.Rewriter;
+import io.lightraft.jdbc.syntax.Span;
+import io.lightraft.jdbc.syntax.Syntax;
+import io.lightraft.jdbc.syntax.Syntax.Derived;
+import io.lightraft.jdbc.syntax.Syntax.From;
+import io.lightraft.jdbc.syntax.Syntax.Item;
+import io.lightraft.jdbc.syntax.Syntax.Join;
+import io.lightraft.jdbc.syntax.Syntax.Query;
+import io.lightraft.jdbc.syntax.Syntax.Select;
+import io.lightraft.jdbc.syntax.Syntax.Table;
+import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/** Refuses a column that has several values in a group. SQLite would give that of any row. */
+final class GroupingChecks {
+
+    /** A column of one of the query's tables. */
+    private record Column(Span table, String key) {}
+
+    private final Binding binding;
+    private final Names names;
+    private final Select select;
+    private final Map<Span, Syntax> sources = new HashMap<>();
+
+    /** The names that USING or NATURAL may have given to two columns. */
+    private final Set<String> joinedNames = new HashSet<>();
+
+    private final List<Expression> terms = new ArrayList<>();
+    private final Set<Column> grouped = new HashSet<>();
+
+    private GroupingChecks(Binding binding, Select select) {
+        this.binding = binding;
+        this.select = select;
+        names = binding.names();
+        select.from().ifPresent(this::addSources);
+    }
+
+    /** Call it for each node. */
+    static void check(Binding binding, Syntax node) throws SQLException {
+        if (node instanceof Query query) {
+            List<Item> order = query.arms().size() == 1 ? query.order() : List.of();
+            for (Syntax arm : query.arms()) {
+                if (arm instanceof Select select) {
+                    new GroupingChecks(binding, select).check(order);
+                }
+            }
+        }
+    }
+
+    private void addSources(From from) {
+        for (Join join : from.joins()) {
+            if (join.source() instanceof From inner) {
+                addSources(inner);
+            } else {
+                sources.put(join.source().span(), join.source());
+            }
+        }
+    }
+
+    private void check(List<Item> order) throws SQLException {
+        List<Syntax> results = new ArrayList<>(select.items());
+        select.having().ifPresent(results::add);
+        results.addAll(select.windows());
+        for (Item term : order) {
+            if (resultNamed(term.value()).isEmpty()) {
+                results.add(term);
+            }
+        }
+        boolean hasSets = select.groupBy().stream() // the node refuses them, and Untranslated explains that
+                .anyMatch(term -> term instanceof Call call && call.function().matches("ROLLUP|CUBE"));
+        if (hasSets || (select.groups() == Select.Groups.NONE && !hasAggregate(results))) {
+            return;
+        }
+        for (Expression term : select.groupBy()) {
+            addTerm(term.bare());
+        }
+        for (Syntax result : results) {
+            requireGrouped(result);
+        }
+    }
+
+    /** An aggregate of only outer columns belongs to the outer query. */
+    private boolean hasAggregate(List<Syntax> results) throws SQLException {
+        for (Syntax result : results) {
+            for (Syntax node : result.insideOut(inner -> !(inner instanceof Subquery))) {
+                if (isAggregate(node) && (node.all(Reference.class).isEmpty() || namesOwnColumn(node))) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private static boolean isAggregate(Syntax node) {
+        return node instanceof Call call
+                && !call.isWindow()
+                && Rewriter.isAggregate(call)
+                && !call.function().matches("BM25|HIGHLIGHT|SNIPPET");
+    }
+
+    private boolean namesOwnColumn(Syntax aggregate) throws SQLException {
+        for (Reference name : aggregate.all(Reference.class)) {
+            if (ownColumn(name).isPresent()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private Optional<Column> ownColumn(Reference name) throws SQLException {
+        return names.sourceOf(name)
+                .filter(source -> sources.containsKey(source.span()))
+                .map(source -> new Column(source.span(), name.name().key()));
+    }
+
+    /** Returns the result that a term names by its position or label. */
+    private Optional<Names.Column> resultNamed(Expression term) throws SQLException {
+        boolean isPosition = term.isLiteral(Literal.Kind.INTEGER);
+        if (!isPosition
+                && !(term instanceof Reference name && name.name().qualifier().isEmpty())) {
+            return Optional.empty();
+        }
+        List<Names.Column> row = names.columns(select);
+        return IntStream.range(0, row.size())
+                .filter(i -> isPosition
+                        ? ((Literal) term).value().equals(String.valueOf(i + 1))
+                        : ((Reference) term).name().is(row.get(i).name()))
+                .mapToObj(row::get)
+                .findFirst();
+    }
+
+    private void addTerm(Expression term) throws SQLException {
+        Optional<Column> column = term instanceof Reference name ? ownColumn(name) : Optional.empty();
+        Optional<Names.Column> result = column.isPresent() ? Optional.empty() : resultNamed(term);
+        if (column.isPresent()) {
+            grouped.add(column.get());
+            if (names.isAmbiguous((Reference) term)) {
+                joinedNames.add(column.get().key);
+            }
+        } else if (result.isEmpty()) {
+            terms.add(term instanceof Collate collated ? collated.value().orElse(term) : term);
+        } else if (result.get().origins().size() == 1
+                && result.get().origins().get(0) instanceof Names.Selected selected
+                && select.items().stream()
+                        .anyMatch(item ->
+                                item.value().span().equals(selected.value().span()))) {
+            Optional<Column> passed =
+                    selected.value().bare() instanceof Reference name ? ownColumn(name) : Optional.empty();
+            passed.ifPresentOrElse(grouped::add, () -> terms.add(selected.value()));
+        } else { // a column of a star
+            joinedNames.add(Name.key(result.get().name()));
+        }
+    }
+
+    private void requireGrouped(Syntax result) throws SQLException {
+        Deque<Syntax> waiting = new ArrayDeque<>(List.of(result));
+        while (!waiting.isEmpty()) {
+            Syntax node = waiting.pop();
+            if (node instanceof Expression value && isTerm(value)) {
+                continue;
+            } else if (node instanceof Reference name && ownColumn(name).isPresent()) {
+                requireGrouped(ownColumn(name).get(), binding.tree().source(name));
+            } else if (node instanceof Item item
+                    && item.value() instanceof Star star
+                    && select.items().contains(item)) {
+                requireGroupedStar(star);
+            } else if (!isAggregate(node) || isOfSubquery(node, result)) {
+                waiting.addAll(node.children());
+            }
+        }
+    }
+
+    /** Whether an aggregate combines the rows of a subquery, for which this query's columns are constants. */
+    private boolean isOfSubquery(Syntax aggregate, Syntax result) throws SQLException {
+        if (result.all(Subquery.class).stream().noneMatch(rows -> rows.span().contains(aggregate.span()))) {
+            return false;
+        }
+        for (Reference name : aggregate.all(Reference.class)) {
+            if (names.sourceOf(name)
+                    .filter(source -> result.span().contains(source.span())
+                            && !aggregate.span().contains(source.span()))
+                    .isPresent()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void requireGroupedStar(Star star) throws SQLException {
+        for (Syntax source : sources.values()) {
+            Optional<Name> alias = source instanceof Table table
+                    ? table.alias().or(() -> Optional.of(table.name()))
+                    : ((Derived) source).alias();
+            if (star.table().isEmpty()
+                    || alias.filter(name -> name.is(star.table())).isPresent()) {
+                for (Names.Column column : names.columns(source)) {
+                    requireGrouped(new Column(source.span(), Name.key(column.name())), column.name());
+                }
+            }
+        }
+    }
+
+    private void requireGrouped(Column column, String written) throws SQLException {
+        if (!isGrouped(column) && !hasGroupedKey(column.table)) {
+            throw Invalid.statement(
+                    Invalid.GROUPING,
+                    "The column " + written + " must appear in GROUP BY or be used in an aggregate function. Group by"
+                            + " it or by its table's primary key, or write min(" + written + ").");
+        }
+    }
+
+    private boolean isGrouped(Column column) {
+        return grouped.contains(column) || joinedNames.contains(column.key);
+    }
+
+    private boolean hasGroupedKey(Span table) throws SQLException {
+        boolean hasKey = false;
+        for (Names.Column column :
+                sources.get(table) instanceof Table own ? names.columns(own) : List.<Names.Column>of()) {
+            if (column.origins().size() == 1
+                    && column.origins().get(0) instanceof Names.Stored stored
+                    && stored.table().span().equals(table)
+                    && binding.columns().column(stored).declaration().isKey()) {
+                hasKey = true;
+                if (!isGrouped(new Column(table, Name.key(column.name())))) {
+                    return false;
+                }
+            }
+        }
+        return hasKey;
+    }
+
+    private boolean isTerm(Expression value) throws SQLException {
+        for (Expression term : terms) {
+            if (isSame(term, value)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Any two parameters count as the same, because Hibernate repeats an expression with new ones. */
+    private boolean isSame(Syntax one, Syntax other) throws SQLException {
+        Deque<Syntax> left = new ArrayDeque<>(List.of(one));
+        Deque<Syntax> right = new ArrayDeque<>(List.of(other));
+        while (!left.isEmpty()) {
+            Syntax first = bare(left.pop());
+            Syntax second = bare(right.pop());
+            if (first.getClass() != second.getClass()
+                    || first.children().size() != second.children().size()
+                    || !word(first).equals(word(second))) {
+                return false;
+            }
+            left.addAll(first.children());
+            right.addAll(second.children());
+        }
+        return true;
+    }
+
+    private static Syntax bare(Syntax node) {
+        return node instanceof Expression value ? value.bare() : node;
+    }
+
+    private String word(Syntax node) throws SQLException {
+        if (node instanceof Reference name) {
+            return ownColumn(name).map(Column::toString).orElse(name.name().key());
+        } else if (node instanceof Literal literal) {
+            return literal.value();
+        } else if (node instanceof Call call) {
+            return call.function();
+        } else if (node instanceof Binary operation) {
+            return operation.operator();
+        }
+        return node instanceof Unary unary ? unary.operator() : "";
+    }
+}
