@@ -1,5 +1,6 @@
 package io.lightraft.jdbc;
 
+import io.lightraft.jdbc.value.Decimals;
 import io.lightraft.jdbc.base.NavigableResultSet;
 import io.lightraft.jdbc.base.SelfWrapper;
 import io.lightraft.jdbc.base.Unsupported;
@@ -167,6 +168,23 @@ final class LightraftResultSet extends NavigableResultSet implements SelfWrapper
         }
         Object value = current[column - 1];
         wasNull = value == null;
+        return value != null && origin.mode().isPostgresql() ? shown(value, column) : value;
+    }
+
+    /** A {@code real} is stored as a double, and a {@code char(n)} without its padding. A quotient has an error. */
+    private Object shown(Object value, int column) throws SQLException {
+        if (value instanceof Double real && computedType(column).equals(DeclaredType.COMPUTED_DECIMAL)) {
+            return Decimals.withoutError(real);
+        } else if (value instanceof Double real && real.doubleValue() == real.floatValue()) {
+            return inferredType(column).equals(DeclaredType.SINGLE)
+                    ? Double.valueOf(Float.toString(real.floatValue()))
+                    : real;
+        } else if (value instanceof String text && declaredType(column).name().equals("CHAR")) {
+            int missing = declaredType(column).precision() - text.codePointCount(0, text.length());
+            return missing > 0 && inferredType(column).name().equals(DeclaredType.PADDED)
+                    ? text + " ".repeat(missing)
+                    : text;
+        }
         return value;
     }
 

@@ -53,6 +53,8 @@ public final class ColumnsMetaData implements ResultSetMetaData, SelfWrapper {
             return switch (declared.name()) {
                 case "INTEGER" -> computedIf(type -> type.jdbcType(null) == Types.BIGINT, column, columns, declared);
                 case "JSON ARRAY TEXT" -> computedIf(DeclaredType::isArray, column, columns, declared);
+                case "FLOAT" -> computedIf(DeclaredType.SINGLE::equals, column, columns, declared);
+                case "CHAR" -> computedIf(type -> type.name().equals(DeclaredType.PADDED), column, columns, declared);
                 case "TIMESTAMP" -> computedIf(DeclaredType.TIMESTAMP_WITH_ZONE::equals, column, columns, declared);
                 default -> declared;
             };

@@ -60,11 +60,49 @@ final class Casts {
             case TEXT -> from.is(Kind.BOOLEAN, Kind.DECIMAL, Kind.FLOAT, Kind.TIME, Kind.TIMESTAMP, Kind.BYTES);
             default -> false;
         };
+        if (to.isSingle() && !from.isSingle() && !value.isNull()) {
+            return single(value);
+        } else if (to.is(Kind.TEXT) && value.text().isPresent()) {
+            return fitted(value.text().get(), to).map(Casts::quoted).orElse(value.sql());
+        } else if (to.isPadded() && from.is(Kind.TEXT) && !from.isPadded()) {
+            return "rtrim(" + value.sql() + ", ' ')";
+        }
         if (differs && to.is(Kind.INTEGER)) {
             return rounded(
                     value); // a cast would turn what is too large for the column's CHECK into the largest integer
         }
         return differs ? convert(value, to) : value.sql();
+    }
+
+    /** Returns a text without the trailing spaces that a type doesn't keep, if it has any. */
+    private static Optional<String> fitted(String text, DataType type) {
+        int end = text.length();
+        int kept = type.isPadded()
+                ? 0
+                : type.size().precision() == 0 ? end : type.size().precision();
+        while (end > 0 && text.charAt(end - 1) == ' ' && text.codePointCount(0, end) > kept) {
+            end--;
+        }
+        return end == text.length() ? Optional.empty() : Optional.of(text.substring(0, end));
+    }
+
+    /** Rounds a value to single precision. NaN and infinity stay texts. */
+    private static String single(Value value) throws SQLException {
+        String constant = value.text().orElse(value.sql()).strip();
+        if (isNumber(constant)) {
+            Literals.requireRange(constant, DataType.REAL);
+            return "(" + (double) Float.parseFloat(constant) + ")";
+        }
+        return value.text().isPresent() || value.isParameter()
+                ? value.sql()
+                : toSingle(value.fragment()).sql();
+    }
+
+    /** Veltkamp's splitting: a product with 2^29 + 1 pushes the last 29 bits of a double out of it. */
+    static Fragment toSingle(Fragment value) throws SQLException {
+        return value.traits().isVolatile() && value.traits().isPinned()
+                ? value
+                : value.in("($1 * 536870913.0 - ($1 * 536870913.0 - $1))");
     }
 
     /** Unlike a conversion for a column, a cast cuts a text that is too long. */
@@ -75,6 +113,17 @@ final class Casts {
     }
 
     String convert(Value value, DataType to) throws SQLException {
+        if (to.isSingle() && !value.type().isSingle() && !value.isNull()) {
+            boolean isConstant = isNumber(value.text().orElse(value.sql()));
+            return single(
+                    isConstant
+                            ? value
+                            : new Value(
+                                    new Fragment(
+                                            convert(value, DataType.DOUBLE),
+                                            value.fragment().traits()),
+                                    DataType.DOUBLE));
+        }
         Optional<String> text = value.text();
         DataType from = value.type();
         if (text.isPresent() && !(from.isTemporal() && to.is(Kind.TEXT, Kind.TIME))) {
@@ -102,9 +151,13 @@ final class Casts {
     }
 
     /** Returns what a text stands for, if it is given to a parameter that {@link #convert} has left as it is. */
-    Optional<Object> castValue(String text, DataType to) {
+    Optional<Object> castValue(String text, DataType to) throws Refusal {
         return switch (to.kind()) {
             case UUID -> UuidForm.parse(text).map(Object::toString);
+            case TEXT ->
+                to.equals(DataType.PATTERN)
+                        ? Optional.of(RegularExpressions.translate(text))
+                        : fitted(text, to).map(Object::toString);
             case TIME -> dateTimes.timeForm(text);
             case TIMESTAMP ->
                 dateTimes
@@ -133,8 +186,16 @@ final class Casts {
                 size.hasScale()
                         ? value.let(number -> "CASE WHEN " + number + " NOT NULL THEN format('%." + size.scale()
                                 + "f', " + number + ") END")
-                        : "CAST(" + once + " AS TEXT)";
-            case FLOAT -> "regexp_replace(CAST(" + once + " AS TEXT), '\\.0\\z', '')";
+                        : value.fragment().traits().equals(Traits.PINNED)
+                                ? "CAST(" + once + " AS TEXT)"
+                                : "CAST("
+                                        + DecimalRules.toDigits(value.fragment())
+                                                .sql() + " AS TEXT)";
+            case FLOAT ->
+                value.type().isSingle()
+                        ? value.let(
+                                number -> "CASE WHEN " + number + " NOT NULL THEN format('%.7g', " + number + ") END")
+                        : "regexp_replace(CAST(" + once + " AS TEXT),  '\\.0\\z', '')";
             case BYTES ->
                 value.let(bytes -> "nullif('\\x' || lower(hex(" + bytes + ")), iif(" + bytes + " IS NULL, '\\x', ''))");
             case ARRAY -> throw unsupported(value, DataType.TEXT);
@@ -155,7 +216,7 @@ final class Casts {
     }
 
     /** PostgreSQL rounds half of a float to the even neighbor, and half of a decimal away from zero. */
-    private static String rounded(Value value) throws SQLException {
+    static String rounded(Value value) throws SQLException {
         if (isLongAndExact(value)) {
             return roundedOnce(value, 0);
         }

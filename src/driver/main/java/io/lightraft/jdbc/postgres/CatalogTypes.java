@@ -70,7 +70,11 @@ final class CatalogTypes implements Types.Columns {
         if (typed == null) {
             DeclaredType declared = column.type();
             Declaration declaration = column.declaration();
-            String size = declared.hasScale() ? "(" + declared.precision() + "," + declared.scale() + ")" : "";
+            String size = declared.hasScale()
+                    ? "(" + declared.precision() + "," + declared.scale() + ")"
+                    : declared.name().endsWith("CHAR") && declared.precision() > 0
+                            ? "(" + declared.precision() + ")"
+                            : "";
             DataType named = DataType.of(declared.name() + size);
             String definitions = named.is(Kind.TEXT) ? String.join(";", catalog.definitions(column.table())) : "";
             DataType type = DataType.ofColumn(column.name(), named, definitions).with(declaration);

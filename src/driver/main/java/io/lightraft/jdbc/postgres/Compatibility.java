@@ -11,8 +11,10 @@ import io.lightraft.jdbc.text.Pass;
 import io.lightraft.jdbc.text.TableColumn;
 import io.lightraft.jdbc.text.TypedSql;
 import io.lightraft.jdbc.value.DateTimes;
+import io.lightraft.jdbc.value.Decimals;
 import io.lightraft.jdbc.value.DeclaredType;
 import io.lightraft.jdbc.value.UuidForm;
+import java.math.BigDecimal;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.sql.Timestamp;
@@ -268,7 +270,13 @@ public final class Compatibility {
 
     /** Returns what is sent for a value that is cast to a type, unless it is sent as it is. */
     private Optional<Object> castValue(@Nullable Object given, DataType type) throws SQLException {
-        if (given != null && type.is(DataType.Kind.INTERVAL)) {
+        if (given != null && type.isSingle() && !(given instanceof Float)) {
+            Optional<BigDecimal> number = Decimals.parse(given);
+            if (number.isPresent()) {
+                Literals.requireRange(number.get().toString(), type);
+            }
+            return number.map(BigDecimal::floatValue);
+        } else if (given != null && type.is(DataType.Kind.INTERVAL)) {
             return Optional.of(Intervals.bound(given));
         } else if (given instanceof Timestamp moment && type.is(DataType.Kind.DATE)) {
             return Optional.of(moment.toLocalDateTime().toLocalDate()); // PostgreSQL's driver sends it without a type

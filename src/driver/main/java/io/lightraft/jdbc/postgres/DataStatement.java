@@ -214,6 +214,11 @@ final class DataStatement implements DialectRules, Expressions.Context {
     }
 
     @Override
+    public boolean givesForm(Expression stored) {
+        return expressions.decimals.isStored(stored);
+    }
+
+    @Override
     public boolean keepsFraction(Binary operation) throws SQLException {
         return expressions.keepsFraction(operation);
     }
@@ -392,8 +397,16 @@ final class DataStatement implements DialectRules, Expressions.Context {
         DataType element = type.is(Kind.ARRAY) ? elementsOf(column) : DataType.UNKNOWN;
         if (value.bare() instanceof Parameter parameter) {
             takesType(parameter, element.is(Kind.UNKNOWN) ? type : DataType.arrayOf(element));
+            if (type.isSingle()
+                    || type.isPadded()
+                    || (type.is(Kind.TEXT) && type.size().precision() > 0)) {
+                converts(parameter, type);
+            }
         }
-        if (!element.is(Kind.UNKNOWN)
+        if (expressions.decimals.noteStored(value, type)) {
+            expressions.sent.replace(
+                    value, expressions.sent.of(value), given -> expressions.decimals.stored(value, given.fragment()));
+        } else if (!element.is(Kind.UNKNOWN)
                 && value instanceof Literal array
                 && array.value().startsWith("{")) {
             expressions.sent.cast(value, type, given -> ArrayFunctions.literal(array.value(), element, casts));
@@ -454,7 +467,8 @@ final class DataStatement implements DialectRules, Expressions.Context {
             }
             Conversion cast = value -> Fragment.plain(casts.assign(new Value(value, from), to));
             Fragment column = Fragment.plain(SqlNames.quote(selected.name()));
-            conversions.add(cast.of(column).equals(column) ? Conversion.NONE : cast);
+            conversions.add(
+                    cast.of(column).equals(column) ? DecimalRules.ofStoredColumn(types.typed(selected), to) : cast);
             if (to.is(Kind.INTEGER)) {
                 noteParametersOf(query);
             }
@@ -575,10 +589,18 @@ final class DataStatement implements DialectRules, Expressions.Context {
         noteParameters(List.of(value));
     }
 
-    /** The forms of columns see to the other types. A numbered parameter may have other uses. */
+    /** The forms of columns see to the other types.  */
     @Override
     public void takesType(Parameter parameter, DataType type) {
-        if (type.is(Kind.DATE, Kind.ARRAY) && tree.source(parameter).equals("?")) {
+        if (type.is(Kind.DATE, Kind.ARRAY)) {
+            converts(parameter, type);
+        }
+    }
+
+    /** A numbered parameter may have other uses. */
+    @Override
+    public void converts(Parameter parameter, DataType type) {
+        if (tree.source(parameter).equals("?")) {
             castParameters.put(parameter.number(), type);
         }
     }

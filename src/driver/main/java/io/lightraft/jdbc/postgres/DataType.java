@@ -68,6 +68,16 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
 
     static final DataType NUMERIC = plain(Kind.DECIMAL, "NUMERIC");
     static final DataType DOUBLE = plain(Kind.FLOAT, "DOUBLE");
+
+    /** Has double precision, as has a {@code real} column without the limit of {@link #REAL}. */
+    static final DataType FLOAT = plain(Kind.FLOAT, "FLOAT");
+
+    static final DataType REAL =
+            FLOAT.limited("REAL", value -> "abs(" + value + ") NOT BETWEEN 3.4028236e38 AND 1e308");
+
+    /** The type of a parameter that is a regular expression. */
+    static final DataType PATTERN = plain(Kind.TEXT, "PATTERN");
+
     static final DataType UUID = plain(Kind.UUID, "UUID");
     static final DataType DATE = plain(Kind.DATE, "DATE");
     static final DataType TIME = plain(Kind.TIME, "TIME");
@@ -86,6 +96,7 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
     static final DataType ARRAY = plain(Kind.ARRAY, "JSON ARRAY TEXT")
             .limited("JSON ARRAY", value -> "json_valid(" + value + ") AND " + value + " GLOB '[[]*'");
 
+    private static final int BITS_OF_REAL = 24;
     private static final String BITS = " BITS";
     private static final String ARRAY_OF = "JSON ARRAY OF ";
     private static final Pattern ARRAY_SUFFIX = Pattern.compile("(?is).+(]|\\sARRAY)");
@@ -95,12 +106,15 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
 
     private static final Pattern AFFIX = Pattern.compile("^PG_CATALOG\\.| WITH(OUT)? TIME ZONE$");
 
+    private static final Pattern NEGATIVE_SCALE = Pattern.compile(",\\s*-");
     private static final Pattern ZONED = Pattern.compile("(?i)timestamptz|with\\s+time");
 
     /** Returns {@link #UNKNOWN} for a name that is not a built-in type. */
     static DataType of(String written) {
         if (ARRAY_SUFFIX.matcher(written).matches()) {
             return ARRAY;
+        } else if (NEGATIVE_SCALE.matcher(written).find()) {
+            return UNKNOWN;
         }
         DeclaredType type = DeclaredType.of(UNIT.matcher(written).replaceFirst("$1)"));
         return switch (AFFIX.matcher(type.name()).replaceAll("")) {
@@ -111,7 +125,8 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
             case "INTEGER", "INT", "INT4", "MEDIUMINT", "SERIAL", "SERIAL4" -> integer("INTEGER", Integer.SIZE);
             case "BIGINT", "INT8", "LONG", "BIGSERIAL", "SERIAL8", "IDENTITY" -> BIGINT;
             case "NUMERIC", "DECIMAL", "DEC", "NUMBER" -> decimal(type.precision(), type.scale());
-            case "REAL", "FLOAT4", "FLOAT" -> plain(Kind.FLOAT, "FLOAT");
+            case "REAL", "FLOAT4" -> REAL;
+            case "FLOAT" -> type.precision() > 0 && type.precision() <= BITS_OF_REAL ? REAL : FLOAT;
             case "DOUBLE PRECISION", "DOUBLE", "FLOAT8" -> DOUBLE;
             case "VARCHAR", "CHARACTER VARYING", "CHAR VARYING", "NVARCHAR", "VARCHAR2", "NVARCHAR2" ->
                 text("VARCHAR", type.precision());
@@ -178,7 +193,10 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
     /** Adds what a column's constraints tell about its type. */
     DataType with(Declaration declaration) {
         if (is(Kind.TEXT)) {
-            return collated(declaration.collation());
+            // An imported char(n) may come from MySQL, which pads none.
+            return collated(isPadded() && !declaration.hasSchema() ? "" : declaration.collation());
+        } else if (is(Kind.FLOAT)) {
+            return declaration.limit().equals("REAL") ? REAL : DOUBLE.declared.equals(declared) ? DOUBLE : FLOAT;
         } else if (declared.equals(INTEGER.declared)) {
             return declaration.limit().matches("32 BITS|SERIAL") ? INTEGER : WIDE_INTEGER;
         }
@@ -227,7 +245,7 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
         return new DataType(kind, declared, collation, Optional.of(new Limit(name, condition)));
     }
 
-    private DataType collated(String name) {
+    DataType collated(String name) {
         return new DataType(kind, declared, name, limit);
     }
 
@@ -241,6 +259,19 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
 
     boolean hasZone() {
         return limit.filter(own -> own.name.equals(WITH_ZONE)).isPresent();
+    }
+
+    boolean isSingle() {
+        return equals(REAL);
+    }
+
+    /** Whether it is a {@code char(n)}. */
+    boolean isPadded() {
+        return collation.equals("RTRIM");
+    }
+
+    boolean ignoresCase() {
+        return collation.equals("UNICODE_NOCASE");
     }
 
     /** Returns the size of an integer. */
@@ -258,7 +289,7 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
                         ? "bigint"
                         : bits() < Integer.SIZE ? "smallint" : "integer";
             case DECIMAL -> "numeric";
-            case FLOAT -> "double precision";
+            case FLOAT -> isSingle() ? "real" : "double precision";
             case BYTES -> "bytea";
             default -> kind.name().toLowerCase(Locale.ROOT);
         };

@@ -96,6 +96,9 @@ final class Expressions {
         /** Notes the type of what a parameter is stored in or compared with. */
         default void takesType(Parameter parameter, DataType type) {}
 
+        /** Has the driver convert a parameter's value to a type. */
+        default void converts(Parameter parameter, DataType type) {}
+
         /** Notes that a parameter's value must be one of a type. */
         default void expects(Parameter parameter, DataType type) {}
 
@@ -135,6 +138,7 @@ final class Expressions {
     final JsonTexts jsonTexts;
     final Series series;
     final TypeChecks checks;
+    final DecimalRules decimals;
 
     /** The places of the queries that UNION, INTERSECT or EXCEPT combine. */
     private final Set<Span> arms = new HashSet<>();
@@ -154,6 +158,7 @@ final class Expressions {
         jsonTexts = new JsonTexts(this);
         series = new Series(this);
         checks = new TypeChecks(this);
+        decimals = new DecimalRules(this);
         for (Query query : tree.all(Query.class)) {
             if (!query.operators().isEmpty()) {
                 query.arms().forEach(arm -> arms.add(arm.span()));
@@ -230,7 +235,7 @@ final class Expressions {
 
     /** Rewrites a node. Call it for each, from the inside out. */
     void rewrite(Syntax node) throws SQLException {
-        if (arrays.isSearchedList(node)) {
+        if (arrays.isSearchedList(node) || DictionaryOrder.compare(this, node)) {
             intervals.requireTaken(node);
             return;
         } else if (node instanceof Reference reference
@@ -265,16 +270,18 @@ final class Expressions {
             compare(choice, sides(choice), "CASE");
         } else if (node instanceof Select select) {
             makeExact(select, arms.contains(select.span()));
+        } else if (node instanceof Item item
+                && tree.sortTerms().stream()
+                        .noneMatch(term -> term.item().span().equals(item.span()))) {
+            decimals.prepareResult(item);
         } else if (node instanceof Cast cast) {
             cast(cast);
         } else if (node instanceof Call call && intervals.areArgumentsOf(call)) {
             intervals.ofSeconds(new Invocation(call, this));
         } else if (node instanceof Call call) {
             Signatures.of(call).translation().write(new Invocation(call, this));
-        } else if (node instanceof Collate collate && collate.collation().text().matches("default|C|POSIX")) {
-            out.replace(
-                    collate,
-                    collate.value().isPresent() ? out.sql(collate.value().get()) : "");
+        } else if (node instanceof Collate collate) {
+            DictionaryOrder.translate(collate, out);
         }
         intervals.requireTaken(node);
     }
@@ -349,15 +356,23 @@ final class Expressions {
             concatenate(operation);
         } else if (operator.equals("AT TIME ZONE")) {
             Clocks.inUtc(this, operation, operation.left(), operation.right());
-        } else if (operator.contains("~") && isDefinition) {
-            String match = operator.startsWith("!") ? "NOT REGEXP" : "REGEXP";
-            out.replace(operation.operatorSpan(), operator.endsWith("*") ? match + " '(?i)' ||" : match);
         } else if (operator.contains("~")) {
-            String match = (operator.startsWith("!") ? " NOT" : "")
-                    + (operator.endsWith("*") ? " REGEXP '(?si)' || " : " REGEXP '(?s)' || ");
+            match(operation);
+        }
+    }
+
+    private void match(Binary operation) throws SQLException {
+        String match = operation.operator().startsWith("!") ? "NOT REGEXP" : "REGEXP";
+        boolean ignoresCase =
+                operation.operator().endsWith("*") || types.of(operation.left()).ignoresCase();
+        RegularExpressions.translate(this, operation, operation.right());
+        if (isDefinition) {
+            out.replace(operation.operatorSpan(), ignoresCase ? match + " '(?i)' ||" : match);
+        } else {
             out.replace(
                     operation,
-                    "(" + value(operation.left()).operand() + match
+                    "(" + value(operation.left()).operand() + " " + match
+                            + (ignoresCase ? " '(?si)' || " : " '(?s)' || ")
                             + value(operation.right()).operand() + ")");
         }
     }
@@ -394,7 +409,10 @@ final class Expressions {
     }
 
     private void like(Like like) throws SQLException {
-        boolean ignoresCase = like.operator().equals("ILIKE");
+        boolean ignoresCase = like.operator().equals("ILIKE")
+                || (like.operator().equals("LIKE")
+                        && context.likeRespectsCase()
+                        && types.of(like.value()).ignoresCase());
         if (!ignoresCase) {
             group(like.value(), like.operator());
         }
@@ -441,17 +459,8 @@ final class Expressions {
         group(value, "IN");
     }
 
-    /** Rounds a computed decimal to the places that its exact value has, so that 1.10 + 2.20 is 3.30. */
     void makeExact(Expression value) throws SQLException {
-        if (needsRounding(value)) {
-            int places = types.typed(value).places().orElseThrow();
-            out.wrap(value, "round(", (isDefinition ? ", +" : ", ") + places + ")"); // see adjustedBy
-        }
-    }
-
-    private boolean needsRounding(Expression value) throws SQLException {
-        Typed typed = types.typed(value);
-        return typed.isComputed() && typed.places().orElse(0) > 0 && !context.mayBeIndexed(value);
+        decimals.makeExact(value);
     }
 
     /** DISTINCT, GROUP BY and UNION compare values too. */
@@ -462,7 +471,7 @@ final class Expressions {
             comparesItems |= term.isLiteral(Literal.Kind.INTEGER);
         }
         for (Item item : comparesItems ? select.items() : List.<Item>of()) {
-            if (needsRounding(item.value())) {
+            if (decimals.needsRounding(item.value())) {
                 makeExact(item.value());
                 if (item.alias().isEmpty() && Clauses.label(item).isEmpty()) {
                     String name = Names.label(item.value());
@@ -538,6 +547,11 @@ final class Expressions {
             out.replace(operation.operatorSpan(), "* 1.0 /");
         } else if (isDecimalRemainder(operation)) {
             remainder(operation);
+        }
+        if (type.is(Kind.DECIMAL)) {
+            decimals.compute(operation);
+        } else if (type.isSingle() && !isDefinition && !context.mayBeIndexed(operation)) {
+            out.convert(operation, Casts::toSingle);
         }
     }
 

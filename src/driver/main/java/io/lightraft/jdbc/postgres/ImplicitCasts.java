@@ -62,7 +62,13 @@ final class ImplicitCasts {
         if (type.isTemporal()) {
             requireIsoTexts(sides, type);
         }
-        if (type.is(Kind.BOOLEAN, Kind.ARRAY, Kind.BYTES) || (isDefinition && !type.isNumber())) {
+        if (type.isSingle()) {
+            for (Expression side : sides) {
+                if (side.isLiteral(Literal.Kind.TEXT)) {
+                    sent.cast(side, type, given -> casts.assign(given, type));
+                }
+            }
+        } else if (type.is(Kind.BOOLEAN, Kind.ARRAY, Kind.BYTES) || (isDefinition && !type.isNumber())) {
             castConstantsAndDates(sides, type);
         } else if (type.isNumber() && (isDefinition || !expressions.context.mayBeIndexed(whole))) {
             unquoteNumbers(sides);

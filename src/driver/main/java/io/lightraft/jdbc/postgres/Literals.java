@@ -63,7 +63,7 @@ final class Literals {
         } else if (type.is(Kind.INTEGER)) {
             fits = exact.toBigInteger().bitLength() < type.bits();
         } else {
-            double nearest = exact.doubleValue();
+            double nearest = type.isSingle() ? exact.floatValue() : exact.doubleValue();
             fits = Double.isFinite(nearest) && (nearest != 0 || exact.signum() == 0);
         }
         if (!fits) {

@@ -78,6 +78,11 @@ final class NumberFunctions {
         if (wanted.orElse(0) < 0) {
             String unit = "1e" + -wanted.getAsInt();
             call.replace("(round(" + call.value(0).operand() + " / " + unit + ") * " + unit + ")");
+        } else if (call.count() == 1
+                && call.type().is(Kind.FLOAT)
+                && !call.expressions().isDefinition
+                && !call.mayBeIndexed()) {
+            call.replace(Casts.rounded(call.value(0)));
         } else if (!roundsDecimal(call)) {
             return;
         } else if (call.expressions().types.typed(call.argument(0)).places().isEmpty()) {

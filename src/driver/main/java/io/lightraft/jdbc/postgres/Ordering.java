@@ -75,7 +75,11 @@ final class Ordering {
             SortTerm term = terms.get(child);
             if (term != null) {
                 Expression value = term.item().value();
-                out.replace(term.item(), sortKey(value) + direction(term.item(), notNull.holdsFor(value)));
+                out.replace(
+                        term.item(),
+                        sortKey(value)
+                                + direction(term.item(), notNull.holdsFor(value))
+                                + tieBreaker(out.sql(value), binding.types().of(value), value));
             }
         }
     }
@@ -90,6 +94,8 @@ final class Ordering {
     private static Optional<String> sortKey(String sql, DataType type, List<String> labels) {
         if (!labels.isEmpty()) {
             return Optional.of(EnumOrder.position(sql, labels));
+        } else if (DictionaryOrder.holdsFor(type)) {
+            return Optional.of(DictionaryOrder.sortKey(sql));
         }
         return type.is(DataType.Kind.JSON) ? Optional.of(JsonOrder.sortKey(sql)) : Optional.empty();
     }
@@ -159,11 +165,20 @@ final class Ordering {
                 && namesOneValue(name, query);
         out.replace(
                 term,
-                computed.orElse(needsPosition ? String.valueOf(position.getAsInt() + 1) : out.sql(value)) + direction);
+                computed.orElse(needsPosition ? String.valueOf(position.getAsInt() + 1) : out.sql(value))
+                        + direction
+                        + (computed.isPresent() ? tieBreaker(sql, type, value) : ""));
         if (computed.isPresent() && only.isEmpty()) {
             sortedOutside.add(query.span());
         }
         return new Key(term, computed.orElse(sql), direction);
+    }
+
+    private String tieBreaker(String sql, DataType type, Expression term) {
+        return DictionaryOrder.holdsFor(type)
+                ? DictionaryOrder.tieBreaker(
+                        sql, Objects.requireNonNull(terms.get(term)).isDescending())
+                : "";
     }
 
     private boolean namesOneValue(Reference name, Query query) throws SQLException {

@@ -1,6 +1,5 @@
 package io.lightraft.jdbc.postgres;
 
-import io.lightraft.jdbc.text.Declaration;
 import io.lightraft.jdbc.keys.TableKeys;
 import io.lightraft.jdbc.postgres.Types.Typed;
 import io.lightraft.jdbc.syntax.Expression;
@@ -10,6 +9,7 @@ import io.lightraft.jdbc.syntax.Expression.Reference;
 import io.lightraft.jdbc.syntax.Names;
 import io.lightraft.jdbc.syntax.Nesting;
 import io.lightraft.jdbc.text.CreateTable;
+import io.lightraft.jdbc.text.Declaration;
 import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.text.TableColumn;
 import io.lightraft.jdbc.value.DeclaredType;
@@ -71,7 +71,14 @@ record ResultTypes(String sql, ParameterTypes parameters) implements TableKeys.D
             case BOOLEAN, DATE, TIME -> type.size();
             case TIMESTAMP -> hasZone(binding, column) ? DeclaredType.TIMESTAMP_WITH_ZONE : type.size();
             case DECIMAL ->
-                typed.places().isPresent() ? DeclaredType.ofScale(typed.places().getAsInt()) : DataType.NUMERIC.size();
+                typed.places().isPresent()
+                        ? DeclaredType.ofScale(typed.places().getAsInt())
+                        : typed.isComputed() ? DeclaredType.COMPUTED_DECIMAL : DataType.NUMERIC.size();
+            case FLOAT -> type.isSingle() ? DeclaredType.SINGLE : DataType.UNKNOWN.size();
+            case TEXT ->
+                type.isPadded()
+                        ? new DeclaredType(DeclaredType.PADDED, type.size().precision(), 0)
+                        : DataType.UNKNOWN.size();
             case INTEGER ->
                 (Types.isLong(type) || hasBigserial(binding, column) ? DataType.BIGINT : DataType.UNKNOWN).size();
             case UUID -> DeclaredType.UUID_OBJECT;

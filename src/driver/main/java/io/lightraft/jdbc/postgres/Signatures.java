@@ -64,7 +64,7 @@ final class Signatures {
 
         // Aggregates and windows
         row("COUNT", DataType.BIGINT, NumberFunctions::ofExactValue);
-        row("SUM", Types::ofSum, KEPT);
+        row("SUM", Types::ofSum, call -> call.expressions().decimals.sum(call));
         row("AVG", Types::ofAverage, KEPT);
         row("BOOL_OR", always(DataType.BOOLEAN), renamed("max"), ARGUMENT);
         row("BOOL_AND EVERY", always(DataType.BOOLEAN), renamed("min"), ARGUMENT);
@@ -108,7 +108,7 @@ final class Signatures {
         row("CURRENT_TIME LOCALTIME", always(DataType.TIME), CLOCK, UNTYPED);
         row("TIMEZONE", always(DataType.TIMESTAMP), Clocks::timezone, Clocks::sentTimezone);
         row("DATE", (types, call) -> Typed.of(call.arguments().size() == 1 ? DataType.DATE : DataType.UNKNOWN), KEPT);
-        row("EXTRACT", always(DataType.NUMERIC), TimeFunctions::extract, TimeFunctions::sentExtract);
+        row("EXTRACT", TimeFunctions::typeOfExtract, TimeFunctions::extract, TimeFunctions::sentExtract);
         row("DATE_PART", DataType.DOUBLE, TimeFunctions::datePart);
         row("DATE_TRUNC", DataType.TIMESTAMP, TimeFunctions::truncate);
         row("AGE", DataType.UNKNOWN, refused("Subtract two dates, or compare born + INTERVAL '18 years' with a date."));

@@ -69,7 +69,7 @@ final class TextFunctions {
         Optional<String> pattern = call.value(1).text().filter(text -> !Casts.isNumber(text));
         if (pattern.isPresent() && call.count() == 2) { // it gives the first group, if there is one
             boolean hasGroup = GROUP.matcher(pattern.get()).find();
-            String whole = "(?s)^.*?(" + (hasGroup ? "?:" : "") + pattern.get() + ").*";
+            String whole = "(?s)^.*?(" + (hasGroup ? "?:" : "") + RegularExpressions.translate(pattern.get()) + ").*";
             Fragment regex = Fragment.plain(SqlNames.literal(whole));
             call.replace(Fragment.fill(
                             "CASE WHEN $1 REGEXP $2 THEN regexp_replace($1, $2, '\\1') END",
@@ -118,6 +118,7 @@ final class TextFunctions {
 
     /** Lightraft's function replaces all matches. To replace only the first, that match takes the rest of the text. */
     static void regexpReplace(Invocation call) throws SQLException {
+        RegularExpressions.translate(call.expressions(), call.node(), call.argument(1));
         List<Value> arguments = call.values();
         String flags = arguments.size() == 4 ? arguments.get(3).text().orElse("?") : "";
         if (arguments.size() < 3 || arguments.size() > 4 || !flags.matches("[gi]*")) {

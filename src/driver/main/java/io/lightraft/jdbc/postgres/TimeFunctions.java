@@ -1,7 +1,9 @@
 package io.lightraft.jdbc.postgres;
 
 import io.lightraft.jdbc.postgres.DataType.Kind;
+import io.lightraft.jdbc.postgres.Types.Typed;
 import io.lightraft.jdbc.syntax.Expression.Binary;
+import io.lightraft.jdbc.syntax.Expression.Call;
 import io.lightraft.jdbc.syntax.Expression.Literal;
 import io.lightraft.jdbc.syntax.Fragment;
 import io.lightraft.jdbc.text.Sent;
@@ -9,6 +11,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -62,6 +65,14 @@ final class TimeFunctions {
 
     private static String beginning(String unit) {
         return "strftime(" + Times.FORMAT + ", " + BEGINNINGS.get(unit) + ")";
+    }
+
+    /** Only the seconds have a fraction. */
+    static Typed typeOfExtract(Types types, Call call) {
+        boolean isWhole = !call.arguments().isEmpty()
+                && call.arguments().get(0) instanceof Literal field
+                && !field.value().matches("(?i)epoch|.*seconds?");
+        return new Typed(DataType.NUMERIC, isWhole ? OptionalInt.of(0) : OptionalInt.empty(), /* isComputed= */ false);
     }
 
     static void extract(Invocation call) throws SQLException {

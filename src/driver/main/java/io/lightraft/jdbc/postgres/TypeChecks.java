@@ -76,6 +76,10 @@ final class TypeChecks {
             requireLiteral(cast.value(), cast);
         } else if (node instanceof Cast cast && types.of(cast).is(Kind.DECIMAL, Kind.FLOAT)) {
             requireOperands(cast, type -> !type.is(Kind.BOOLEAN));
+        } else if (node instanceof Literal number
+                && number.kind() == Literal.Kind.DECIMAL
+                && Casts.isNumber(number.value())) {
+            Literals.requireRange(number.value(), DataType.NUMERIC);
         } else if (node instanceof Query query) {
             checkArms(query);
         }

@@ -19,6 +19,7 @@ import io.lightraft.jdbc.syntax.Expression.Unary;
 import io.lightraft.jdbc.syntax.Names;
 import io.lightraft.jdbc.syntax.Nesting;
 import io.lightraft.jdbc.syntax.Syntax;
+import io.lightraft.jdbc.text.Declaration;
 import io.lightraft.jdbc.value.Decimals;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -47,7 +48,7 @@ final class Types {
 
     /**
      * @param places the most that the exact value has behind its point, if that is known
-     * @param isComputed whether floating point may have left an error behind those places
+     * @param isComputed whether floating point may have left an error in it
      * @param isGuessed whether it comes from SQLite's SQL, in which a text may stand for a date, and an integer for a
      *     boolean. No statement is refused for such a type
      */
@@ -55,6 +56,11 @@ final class Types {
 
         Typed(DataType type, OptionalInt places, boolean isComputed) {
             this(type, places, isComputed, /* isGuessed= */ false);
+        }
+
+        /** Returns the type of a result whose places are unknown if it is a decimal. */
+        static Typed computed(DataType type) {
+            return type.is(Kind.DECIMAL) ? new Typed(type, OptionalInt.empty(), /* isComputed= */ true) : of(type);
         }
 
         Typed guessedIf(boolean isOnlyGuessed) {
@@ -108,11 +114,23 @@ final class Types {
         if (typed == null) {
             known.put(value, UNKNOWN); // for a recursive query
             nesting.descend(1);
-            typed = infer(value.bare()).guessedIf(isInSqlitesSql(value.bare()));
+            typed = withCollation(infer(value.bare()), value.bare()).guessedIf(isInSqlitesSql(value.bare()));
             nesting.descend(-1);
             known.put(value, typed);
         }
         return typed;
+    }
+
+    /** A text that is computed from one in dictionary order has that order too. */
+    private Typed withCollation(Typed result, Expression value) throws SQLException {
+        boolean inherits = result.type.is(Kind.TEXT)
+                && (value instanceof Call || value instanceof Binary || value instanceof Cast);
+        for (Syntax part : inherits ? value.children() : List.<Syntax>of()) {
+            if (DictionaryOrder.holdsFor(of((Expression) part))) {
+                return Typed.of(result.type.collated(Declaration.DICTIONARY));
+            }
+        }
+        return result;
     }
 
     /** Whether a value is a part of a stored view, or of what Hibernate's dialect and jOOQ write for SQLite. */
@@ -173,7 +191,11 @@ final class Types {
                         && type.size().hasScale()
                         && next.is(Kind.DECIMAL)
                         && Typed.of(type).places.equals(Typed.of(next).places);
-                type = hasOneScale ? type : common(type, next);
+                boolean isSingle =
+                        (type.isSingle() && !next.is(Kind.FLOAT)) || (next.isSingle() && !type.is(Kind.FLOAT));
+                type = hasOneScale ? type : isSingle ? DataType.REAL : common(type, next);
+            } else if (type.is(Kind.TEXT) && DictionaryOrder.holdsFor(next)) {
+                type = next;
             }
         }
         boolean hasPlaces = all.stream().allMatch(typed -> typed.places.isPresent());
@@ -193,7 +215,7 @@ final class Types {
         if (!one.isNumber() || !other.isNumber()) {
             return DataType.UNKNOWN;
         } else if (one.is(Kind.FLOAT) || other.is(Kind.FLOAT)) {
-            return DataType.DOUBLE;
+            return one.isSingle() && other.isSingle() ? DataType.REAL : DataType.DOUBLE;
         } else if (one.is(Kind.DECIMAL) || other.is(Kind.DECIMAL)) {
             return DataType.NUMERIC;
         } else if (one.equals(DataType.LONG_SUM) || other.equals(DataType.LONG_SUM)) {
@@ -235,7 +257,9 @@ final class Types {
         } else if (value instanceof Unary unary) {
             return "+-~".contains(unary.operator()) ? typed(unary.operand()) : Typed.of(DataType.BOOLEAN);
         } else if (value instanceof Collate collate) {
-            return collate.value().isPresent() ? typed(collate.value().get()) : UNKNOWN;
+            return collate.value().isPresent()
+                    ? DictionaryOrder.typeOf(collate, typed(collate.value().get()))
+                    : UNKNOWN;
         } else if (value instanceof Like || value instanceof Between || value instanceof In) {
             return Typed.of(DataType.BOOLEAN);
         } else if (value instanceof Expression.Row || value instanceof Expression.Star) {
@@ -328,15 +352,17 @@ final class Types {
         } else if (left.type.is(Kind.INTERVAL) || right.type.is(Kind.INTERVAL)) {
             return Typed.of(DataType.INTERVAL);
         }
-        if (!operator.equals("/")) {
+        if (operator.equals("/") && (roundsInteger(operation.left()) || roundsInteger(operation.right()))) {
+            return Typed.of(common(left.type, common(right.type, DataType.DOUBLE)));
+        } else if (!operator.equals("/")) {
             left = beside(right, operation.left());
             right = beside(left, operation.right());
         }
         DataType type = common(asOperand(operation.left(), right.type), asOperand(operation.right(), left.type));
         if (operator.equals("/") && type.equals(DataType.LONG_SUM)) {
-            return Typed.of(DataType.NUMERIC);
+            return Typed.computed(DataType.NUMERIC);
         } else if (!type.is(Kind.DECIMAL) || operator.equals("/") || left.places.isEmpty() || right.places.isEmpty()) {
-            return Typed.of(type);
+            return Typed.computed(type);
         }
         int one = left.places.getAsInt();
         int other = right.places.getAsInt();
@@ -344,6 +370,14 @@ final class Types {
         boolean isExact = Typed.of(left.type).places.isPresent()
                 && Typed.of(right.type).places.isPresent();
         return new Typed(isExact ? DataType.ofScale(places) : type, OptionalInt.of(places), /* isComputed= */ true);
+    }
+
+    /** PostgreSQL has these functions only for fractions, so their results are divided as floats. */
+    private boolean roundsInteger(Expression value) throws SQLException {
+        return value.bare() instanceof Call call
+                && call.arguments().size() == 1
+                && call.function().matches("FLOOR|CEIL|CEILING|TRUNC|ROUND|SIGN")
+                && of(call).is(Kind.INTEGER);
     }
 
     /** Returns the type of an operand. Beside a decimal with known places, a parameter has those of its value. */
@@ -403,7 +437,7 @@ final class Types {
 
     Typed ofAverage(Call avg) throws SQLException {
         DataType type = oneOf(avg.arguments()).type;
-        return Typed.of(type.is(Kind.INTERVAL) ? type : common(type, DataType.NUMERIC));
+        return Typed.computed(type.is(Kind.INTERVAL) ? type : common(type, DataType.NUMERIC));
     }
 
     Typed ofRemainder(Call mod) throws SQLException {

@@ -23,8 +23,13 @@ public final class DecimalSql {
         if (value.traits().isVolatile() && value.traits().isPinned()) { // a random default can't be repeated
             return value.map(number -> "round(" + number + "," + scale + ")");
         }
-        return value.let(number ->
-                ifBelow("1e" + (Decimals.DIGITS - scale), number, "round(" + units(number, scale) + ")/1e" + scale));
+        return value.let(number -> stored(number, scale, number));
+    }
+
+    /** @param otherwise the result for what is no number, or too large to have that many places */
+    public static String stored(String number, int scale, String otherwise) {
+        return ifBelow(
+                "1e" + (Decimals.DIGITS - scale), number, "round(" + units(number, scale) + ")/1e" + scale, otherwise);
     }
 
     /** Removes the error of floating point from an expression, so that it can equal a rounded amount. */
@@ -47,7 +52,11 @@ public final class DecimalSql {
      * convert text that is a number. The value is repeated, since a subquery can't hold an aggregate of its caller.
      */
     public static String ifBelow(String limit, String value, String replacement) {
-        return "case when (%2$s) between cast(-%1$s as real) and cast(%1$s as real) then %3$s else %2$s end"
-                .formatted(limit, value, replacement);
+        return ifBelow(limit, value, replacement, value);
+    }
+
+    private static String ifBelow(String limit, String value, String replacement, String otherwise) {
+        return "case when (%2$s) between cast(-%1$s as real) and cast(%1$s as real) then %3$s else %4$s end"
+                .formatted(limit, value, replacement, otherwise);
     }
 }

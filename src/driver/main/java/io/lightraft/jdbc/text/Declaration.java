@@ -20,6 +20,9 @@ public record Declaration(String limit, String collation, boolean isKey, boolean
     /** The name of the NOT NULL constraint of a column that is GENERATED ALWAYS AS IDENTITY. */
     public static final String ALWAYS_GENERATED = "generated always";
 
+    /** The {@link #collation} of a column that has that of a language, and the name of its COLLATE constraint. */
+    public static final String DICTIONARY = "dictionary order";
+
     private static final String FITS = " fits ";
 
     /** Returns those of a table's columns by their names. */
@@ -33,7 +36,8 @@ public record Declaration(String limit, String collation, boolean isKey, boolean
     public static Declaration of(CreateTable table, CreateTable.Column column, boolean isKey) {
         String collation = column.constraints().stream()
                 .filter(constraint -> constraint.kind().equals("COLLATE"))
-                .map(constraint -> SqlNames.upper(constraint.value()))
+                .map(constraint ->
+                        constraint.name().equals(DICTIONARY) ? DICTIONARY : SqlNames.upper(constraint.value()))
                 .findFirst()
                 .orElse("");
         return new Declaration(

@@ -26,6 +26,11 @@ public interface DialectRules {
         return false;
     }
 
+    /** Whether the implicit cast of a stored value gives it the form of its column. */
+    default boolean givesForm(Expression stored) {
+        return false;
+    }
+
     /** Whether {@link #write} makes a division keep its fraction. */
     default boolean keepsFraction(Binary operation) throws SQLException {
         return false;

@@ -36,7 +36,10 @@ final class StoredValues {
             if (constant.isPresent()) {
                 constants.convert(constant.get(), new ValueTarget(stored.column(), ValueUse.STORED));
             } else {
-                Conversion conversion = conversion(sources.of(stored.value()), stored.column());
+                Set<Source> values = sources.of(stored.value());
+                Conversion conversion = sources.rules.givesForm(stored.value())
+                        ? constants.convertAll(values, new ValueTarget(stored.column(), ValueUse.PASSED_ON))
+                        : conversion(values, stored.column());
                 results.add(() -> edits.convert(stored.value(), conversion));
             }
         }

@@ -168,6 +168,10 @@ public final class Conversions {
                     return value instanceof Long number && (number == 0 || number == 1)
                             ? (Object) (number == 1)
                             : value;
+                case Types.REAL:
+                    return type.equals(DeclaredType.SINGLE) && value instanceof Number real
+                            ? (Object) real.floatValue()
+                            : value;
                 case Types.BIGINT:
                     return value;
                 case Types.OTHER:

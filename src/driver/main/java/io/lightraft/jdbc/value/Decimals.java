@@ -10,6 +10,7 @@ public final class Decimals {
     /** Every decimal of this many digits comes back from a double unchanged. */
     public static final int DIGITS = 15;
 
+    private static final int MAX_ERROR_ULPS = 4;
     private static final BigDecimal MIN_LONG = BigDecimal.valueOf(Long.MIN_VALUE);
     private static final BigDecimal MAX_LONG = BigDecimal.valueOf(Long.MAX_VALUE);
 
@@ -46,5 +47,13 @@ public final class Decimals {
         }
         double real = number.doubleValue();
         return Double.isFinite(real) && shortest(real).compareTo(number) == 0 ? Optional.of(real) : Optional.empty();
+    }
+
+    /** Returns the number of 15 digits from which a computed one differs only by floating point, or else that itself. */
+    public static double withoutError(double computed) {
+        double rounded = Double.isFinite(computed)
+                ? new BigDecimal(computed).round(new MathContext(DIGITS)).doubleValue()
+                : computed;
+        return Math.abs(rounded - computed) <= MAX_ERROR_ULPS * Math.ulp(computed) ? rounded : computed;
     }
 }

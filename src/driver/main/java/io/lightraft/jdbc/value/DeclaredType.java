@@ -27,6 +27,15 @@ public record DeclaredType(String name, int precision, int scale) {
     /** The type of a result that is an instant. As in PostgreSQL's driver, only its name tells it from a TIMESTAMP. */
     public static final DeclaredType TIMESTAMP_WITH_ZONE = new DeclaredType("timestamptz", 0, 0);
 
+    /** The type of a computed decimal whose places are unknown. */
+    public static final DeclaredType COMPUTED_DECIMAL = new DeclaredType("numeric", 0, 0);
+
+    /** The type of a result that has single precision. */
+    public static final DeclaredType SINGLE = new DeclaredType("float4", 0, 0);
+
+    /** The name of the type of a result that is filled with spaces. */
+    public static final String PADDED = "bpchar";
+
     private static final Pattern FORM =
             Pattern.compile("([^(]*)(?:\\(\\s*(\\d{1,9})\\s*(?:,\\s*(\\d{1,9})\\s*)?\\).*)?.*");
 
@@ -62,6 +71,9 @@ public record DeclaredType(String name, int precision, int scale) {
             Map.entry(TIMESTAMP_WITH_ZONE.name, Types.TIMESTAMP),
             Map.entry("DECIMAL", Types.DECIMAL),
             Map.entry("NUMERIC", Types.NUMERIC),
+            Map.entry(COMPUTED_DECIMAL.name, Types.NUMERIC),
+            Map.entry(SINGLE.name, Types.REAL),
+            Map.entry(PADDED, Types.CHAR),
             Map.entry("REAL", Types.REAL),
             Map.entry("FLOAT", Types.FLOAT),
             Map.entry("CHAR", Types.CHAR),
@@ -154,7 +166,7 @@ public record DeclaredType(String name, int precision, int scale) {
     }
 
     public boolean isDecimal() {
-        return name.equals("DECIMAL") || name.equals("NUMERIC") || name.equals("DEC") || name.equals("NUMBER");
+        return name.equals("DECIMAL") || name.equals("NUMERIC") || name.equals("DEC") || name.equals("NUMBER") || name.equals(COMPUTED_DECIMAL.name);
     }
 
     /** Whether it is a decimal with a fixed number of places. {@code DECIMAL(10)} has none, and {@code DECIMAL} any. */

@@ -34,6 +34,8 @@ import org.hibernate.cfg.Configuration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.support.GeneratedKeyHolder;
@@ -328,5 +330,50 @@ class Postgresql15Tests {
         assertThat(db.queryForList(
                         "SELECT h.balance FROM account_history h, account WHERE updated_at <= now()", String.class))
                 .containsExactly("5.00");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"total = total * 100 + 0.01", "plain = plain / 3", "plain = plain + 1000 * total"})
+    void aDecimalThatNeedsMoreDigitsIsNotStored(String assignment) {
+        db.execute("CREATE TABLE t(total numeric(38, 2), plain numeric); INSERT INTO t VALUES (9999999999999.99, 0.1)");
+
+        assertThatThrownBy(() -> db.execute("UPDATE t SET " + assignment))
+                .cause()
+                .isInstanceOfSatisfying(
+                        SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("22003"));
+    }
+
+    @Test
+    void parametersTakeTheFormOfTheirColumns() {
+        db.execute("CREATE TABLE t(weight real, code char(4), mail citext, balance numeric)");
+        db.update("INSERT INTO t VALUES (?, ?, ?, ?)", 0.1, "AB  ", "René@Example.org", new BigDecimal("0.1"));
+        db.update("UPDATE t SET balance = balance + ?", new BigDecimal("0.2"));
+
+        assertThat(db.queryForMap(
+                        "SELECT weight, code, length(code), balance FROM t WHERE weight = ? AND mail LIKE ? AND mail ~ ?",
+                        0.1f,
+                        "%@example.org",
+                        "^\\w+@"))
+                .isEqualTo(Map.of("weight", 0.1f, "code", "AB  ", "length", 2, "balance", new BigDecimal("0.3")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"en_US", "en_US.UTF-8", "de-x-icu"})
+    void theCollationOfALanguageSortsAsADictionaryAndKeepsCasesApart(String collation) {
+        db.execute("""
+                CREATE TABLE t(plain text, name text COLLATE "%s" UNIQUE);
+                INSERT INTO t SELECT column1, column1 FROM (VALUES ('Zoe'), ('Anna'), ('Émile'), ('anna')) v""".formatted(collation));
+
+        for (String name : List.of("name", "name || ''", "plain COLLATE \"" + collation + "\"")) {
+            assertThat(db.queryForList("SELECT plain FROM t ORDER BY " + name, String.class))
+                    .containsExactly("anna", "Anna", "Émile", "Zoe");
+            assertThat(db.queryForList(
+                            "SELECT plain FROM t WHERE " + name + " > 'anna' ORDER BY " + name + " DESC", String.class))
+                    .containsExactly("Zoe", "Émile", "Anna");
+            assertThat(db.queryForList("SELECT plain FROM t WHERE " + name + " = 'anna'", String.class))
+                    .containsExactly("anna");
+        }
+        assertThat(db.queryForList("SELECT plain FROM t ORDER BY name COLLATE \"C\"", String.class))
+                .containsExactly("Anna", "Zoe", "anna", "Émile");
     }
 }
