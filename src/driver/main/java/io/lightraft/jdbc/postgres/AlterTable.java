@@ -7,6 +7,7 @@ import io.lightraft.jdbc.syntax.Dialect;
 import io.lightraft.jdbc.syntax.Expression;
 import io.lightraft.jdbc.syntax.Expression.Cast;
 import io.lightraft.jdbc.syntax.Expression.Reference;
+import io.lightraft.jdbc.syntax.Fragment;
 import io.lightraft.jdbc.syntax.Syntax;
 import io.lightraft.jdbc.syntax.Syntax.Create;
 import io.lightraft.jdbc.syntax.SyntaxTree;
@@ -448,7 +449,13 @@ final class AlterTable {
         TableEdit edit = edit();
         CreateTable before = change().before;
         DataType oldType = DataType.of(column.type());
-        edit.conversions.put(column.name(), tables.casts.convert(tables.expression(using, before), type));
+        String values = tables.casts.convert(tables.expression(using, before), type);
+        edit.conversions.put(
+                column.name(),
+                type.equals(DataType.JSONB)
+                        ? JsonSql.converted(JsonSql.CANONICAL, Fragment.plain(values))
+                                .sql()
+                        : values);
         boolean staysRowid = edit.table.isRowid(column) && type.is(Kind.INTEGER); // which has 64 bits
         if (staysRowid && Types.isLong(type)) {
             column.constraints().removeIf(Constraint::isTypeLimit);

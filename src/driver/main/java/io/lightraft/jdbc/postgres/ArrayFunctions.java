@@ -167,15 +167,11 @@ final class ArrayFunctions {
         } else if (type.is(Kind.BOOLEAN)) {
             return value.sql().toLowerCase(Locale.ROOT);
         }
-        StringBuilder quoted = new StringBuilder("\"");
-        for (char c : value.text().orElse(text).toCharArray()) {
-            quoted.append(c < ' ' ? "\\u%04x".formatted((int) c) : (c == '"' || c == '\\' ? "\\" : "") + c);
-        }
-        return quoted.append('"').toString();
+        return JsonText.quoted(value.text().orElse(text));
     }
 
     /** Returns empty for each NULL. */
-    private static List<Optional<String>> elementsOf(String text) throws SQLException {
+    static List<Optional<String>> elementsOf(String text) throws SQLException {
         String inner = text.endsWith("}") ? text.substring(1, text.length() - 1).strip() : text;
         List<Optional<String>> elements = new ArrayList<>();
         int end = 0;

@@ -60,7 +60,11 @@ final class Casts {
             case TEXT -> from.is(Kind.BOOLEAN, Kind.DECIMAL, Kind.FLOAT, Kind.TIME, Kind.TIMESTAMP, Kind.BYTES);
             default -> false;
         };
-        if (to.isSingle() && !from.isSingle() && !value.isNull()) {
+        if (to.equals(DataType.JSONB) && !value.isNull() && !value.isParameter()) {
+            return value.text().isPresent()
+                    ? convert(value, to)
+                    : JsonSql.converted(JsonSql.CANONICAL, value.fragment()).sql();
+        } else if (to.isSingle() && !from.isSingle() && !value.isNull()) {
             return single(value);
         } else if (to.is(Kind.TEXT) && value.text().isPresent()) {
             return fitted(value.text().get(), to).map(Casts::quoted).orElse(value.sql());
@@ -151,8 +155,9 @@ final class Casts {
     }
 
     /** Returns what a text stands for, if it is given to a parameter that {@link #convert} has left as it is. */
-    Optional<Object> castValue(String text, DataType to) throws Refusal {
+    Optional<Object> castValue(String text, DataType to) throws SQLException {
         return switch (to.kind()) {
+            case JSON -> Optional.<Object>of(json(text, to)).filter(form -> !form.equals(text));
             case UUID -> UuidForm.parse(text).map(Object::toString);
             case TEXT ->
                 to.equals(DataType.PATTERN)
@@ -186,7 +191,7 @@ final class Casts {
                 size.hasScale()
                         ? value.let(number -> "CASE WHEN " + number + " NOT NULL THEN format('%." + size.scale()
                                 + "f', " + number + ") END")
-                        : value.fragment().traits().equals(Traits.PINNED)
+                        : value.isParameter() || value.fragment().traits().equals(Traits.PINNED)
                                 ? "CAST(" + once + " AS TEXT)"
                                 : "CAST("
                                         + DecimalRules.toDigits(value.fragment())
@@ -339,6 +344,7 @@ final class Casts {
             case TIMESTAMP -> dateTimes.timestampForm(text).map(Casts::quoted);
             case UUID -> UuidForm.parse(text).map(Casts::quoted);
             case BYTES -> bytes(text);
+            case JSON -> Optional.of(quoted(json(text, to)));
             case ARRAY ->
                 text.equals("{}")
                         ? Optional.of("'[]'")
@@ -349,6 +355,12 @@ final class Casts {
                 quoted(text),
                 "It is not a value of the type " + to.declared()
                         + ". Write dates and times as in ISO 8601, and arrays as JSON."));
+    }
+
+    /** Fails for a text that is no JSON. */
+    private static String json(String text, DataType type) throws SQLException {
+        String canonical = JsonText.canonical(text);
+        return type.equals(DataType.JSONB) ? canonical : text;
     }
 
     private static Optional<String> bytes(String text) {

@@ -249,6 +249,8 @@ public final class Compatibility {
                 parameterTypes.put(number, DataType.TEXT);
             } else if (values.apply(number) instanceof Boolean) {
                 parameterTypes.put(number, DataType.BOOLEAN);
+            } else if (values.apply(number) instanceof Long || values.apply(number) instanceof Integer) {
+                parameterTypes.put(number, DataType.BIGINT);
             }
         }
         Map<Integer, Integer> places = new HashMap<>();

@@ -397,13 +397,16 @@ final class DataStatement implements DialectRules, Expressions.Context {
         DataType element = type.is(Kind.ARRAY) ? elementsOf(column) : DataType.UNKNOWN;
         if (value.bare() instanceof Parameter parameter) {
             takesType(parameter, element.is(Kind.UNKNOWN) ? type : DataType.arrayOf(element));
-            if (type.isSingle()
+            if (type.equals(DataType.JSONB)
+                    || type.isSingle()
                     || type.isPadded()
                     || (type.is(Kind.TEXT) && type.size().precision() > 0)) {
                 converts(parameter, type);
             }
         }
-        if (expressions.decimals.noteStored(value, type)) {
+        if (type.is(Kind.JSON) && expressions.jsonb.isCanonical(value)) {
+            return;
+        } else if (expressions.decimals.noteStored(value, type)) {
             expressions.sent.replace(
                     value, expressions.sent.of(value), given -> expressions.decimals.stored(value, given.fragment()));
         } else if (!element.is(Kind.UNKNOWN)

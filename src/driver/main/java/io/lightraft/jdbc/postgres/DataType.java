@@ -91,6 +91,10 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
 
     static final DataType JSON =
             plain(Kind.JSON, "TEXT").limited("JSON", value -> value + " IS NULL OR json_valid(" + value + ")");
+
+    /** Is stored in one form. A column of {@link #JSON} may also be a {@code jsonb} that was imported, or is older. */
+    static final DataType JSONB = JSON.limited("JSONB", JSON.limit.orElseThrow().condition);
+
     static final DataType BOOLEAN = plain(Kind.BOOLEAN, "BOOLEAN").limited("BOOLEAN", value -> value + " IN (0, 1)");
 
     static final DataType ARRAY = plain(Kind.ARRAY, "JSON ARRAY TEXT")
@@ -137,7 +141,8 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
             case "TEXT", "LONGTEXT", "MEDIUMTEXT", "TINYTEXT", "LONGVARCHAR", "XML" -> TEXT;
             case "CLOB", "NCLOB", "CHARACTER LARGE OBJECT" -> plain(Kind.TEXT, "CLOB");
             case "CITEXT" -> TEXT.collated("UNICODE_NOCASE");
-            case "JSON", "JSONB" -> JSON;
+            case "JSON" -> JSON;
+            case "JSONB" -> JSONB;
             case "JSON ARRAY TEXT" -> ARRAY;
             case "BYTEA", "OID", "BLOB", "LONGBLOB", "MEDIUMBLOB", "BINARY", "VARBINARY", "LONGVARBINARY" ->
                 plain(Kind.BYTES, "BLOB");
@@ -195,6 +200,8 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
         if (is(Kind.TEXT)) {
             // An imported char(n) may come from MySQL, which pads none.
             return collated(isPadded() && !declaration.hasSchema() ? "" : declaration.collation());
+        } else if (is(Kind.JSON)) {
+            return declaration.limit().equals("JSONB") ? JSONB : JSON;
         } else if (is(Kind.FLOAT)) {
             return declaration.limit().equals("REAL") ? REAL : DOUBLE.declared.equals(declared) ? DOUBLE : FLOAT;
         } else if (declared.equals(INTEGER.declared)) {

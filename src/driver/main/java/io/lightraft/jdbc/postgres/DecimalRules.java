@@ -125,11 +125,8 @@ final class DecimalRules {
     void compute(Binary operation) throws SQLException {
         boolean rounds = roundsToDigits(operation);
         for (Expression operand : rounds ? List.of(operation.left(), operation.right()) : List.<Expression>of()) {
-            boolean isDifference = operand.bare().insideOut(node -> !(node instanceof Subquery)).stream()
-                    .anyMatch(node -> isSum(node)
-                            || (node instanceof Call call && call.function().equals("SUM")));
-            if (isDifference && hasFewPlaces(types.typed(operand)) && !out.hasLostChildren(operation)) {
-                makeExact(operand);
+            if (!out.hasLostChildren(operation)) {
+                makeSumExact(operand);
             }
         }
         if (!isSum(operation) || continued.contains(operation.span()) || !(rounds || stored.containsKey(operation))) {
@@ -157,6 +154,21 @@ final class DecimalRules {
                     operation,
                     Fragment.fill(rounded(sum.toString(), sizes), terms).sql());
         }
+    }
+
+    /** The error of a difference is too large for the rounding to 15 digits, but its places are known. */
+    private void makeSumExact(Expression operand) throws SQLException {
+        boolean hasSum = operand.insideOut(node -> !(node instanceof Subquery)).stream()
+                .anyMatch(node -> isSum(node)
+                        || (node instanceof Call call && call.function().equals("SUM")));
+        if (hasSum && hasFewPlaces(types.typed(operand))) {
+            makeExact(operand);
+        }
+    }
+
+    void average(Invocation call) throws SQLException {
+        call.keep();
+        makeSumExact(call.argument(0));
     }
 
     private void addTerms(Binary operation, List<Fragment> terms, StringBuilder sum) throws SQLException {

@@ -71,6 +71,11 @@ final class Expressions {
 
         boolean likeRespectsCase();
 
+        /** Whether it is a term of a unique index. */
+        default boolean isUnique() {
+            return false;
+        }
+
         /** Returns the SQL by which a value is sorted, if that may differ from its own. */
         default Optional<String> sortKey(Expression value) throws SQLException {
             return Optional.empty();
@@ -139,6 +144,7 @@ final class Expressions {
     final Series series;
     final TypeChecks checks;
     final DecimalRules decimals;
+    final JsonOperators jsonb;
 
     /** The places of the queries that UNION, INTERSECT or EXCEPT combine. */
     private final Set<Span> arms = new HashSet<>();
@@ -159,6 +165,7 @@ final class Expressions {
         series = new Series(this);
         checks = new TypeChecks(this);
         decimals = new DecimalRules(this);
+        jsonb = new JsonOperators(this);
         for (Query query : tree.all(Query.class)) {
             if (!query.operators().isEmpty()) {
                 query.arms().forEach(arm -> arms.add(arm.span()));
@@ -195,6 +202,12 @@ final class Expressions {
             sent.print(node);
         }
         List<Syntax> parts = tree.root().children();
+        if (context.isUnique()
+                && parts.size() == 1
+                && parts.get(0) instanceof Expression term
+                && JsonTexts.isExtraction(term)) {
+            jsonTexts.convert(term);
+        }
         boolean isValue =
                 parts.size() == 1 && parts.get(0).span().equals(tree.root().span());
         return new Value(
@@ -274,6 +287,7 @@ final class Expressions {
                 && tree.sortTerms().stream()
                         .noneMatch(term -> term.item().span().equals(item.span()))) {
             decimals.prepareResult(item);
+            jsonb.prepareResult(item);
         } else if (node instanceof Cast cast) {
             cast(cast);
         } else if (node instanceof Call call && intervals.areArgumentsOf(call)) {
@@ -346,7 +360,9 @@ final class Expressions {
 
     private void operation(Binary operation) throws SQLException {
         String operator = operation.operator();
-        if (operation.isArithmetic()) {
+        if (jsonb.takes(operation)) {
+            jsonb.translate(operation);
+        } else if (operation.isArithmetic()) {
             arithmetic(operation);
         } else if (ArrayFunctions.isSearch(operation)) {
             arrays.search(operation);
@@ -380,11 +396,8 @@ final class Expressions {
     private void concatenate(Binary operation) throws SQLException {
         DataType left = types.of(operation.left());
         DataType right = types.of(operation.right());
-        if (left.is(Kind.ARRAY)
-                || right.is(Kind.ARRAY)
-                || (left.is(Kind.JSON) && mayBeJson(operation.right()))
-                || (right.is(Kind.JSON) && mayBeJson(operation.left()))) {
-            throw refusal(operation, "Use SQLite's JSON functions, such as json_patch and json_insert.");
+        if (left.is(Kind.ARRAY) || right.is(Kind.ARRAY)) {
+            throw refusal(operation, "Arrays are JSON: write json_insert(tags, '$[#]', x).");
         }
         intervals.noteConcatenation(operation);
         DataType type = types.of(operation);
@@ -400,12 +413,6 @@ final class Expressions {
         if (type.is(Kind.BYTES)) {
             out.wrap(operation, "CAST(", " AS BLOB)");
         }
-    }
-
-    private boolean mayBeJson(Expression value) throws SQLException {
-        return value instanceof Literal text
-                ? text.value().matches("(?s)\\s*[{\\[].*")
-                : types.of(value).is(Kind.JSON, Kind.UNKNOWN);
     }
 
     private void like(Like like) throws SQLException {
@@ -468,10 +475,11 @@ final class Expressions {
         boolean comparesItems = isArm || select.isDistinct();
         for (Expression term : select.grouping()) {
             makeExact(term);
+            jsonb.normalize(term);
             comparesItems |= term.isLiteral(Literal.Kind.INTEGER);
         }
         for (Item item : comparesItems ? select.items() : List.<Item>of()) {
-            if (decimals.needsRounding(item.value())) {
+            if (decimals.needsRounding(item.value()) || jsonb.normalize(item.value())) {
                 makeExact(item.value());
                 if (item.alias().isEmpty() && Clauses.label(item).isEmpty()) {
                     String name = Names.label(item.value());
@@ -503,7 +511,7 @@ final class Expressions {
         DataType type = types.of(operation);
         if (type.is(Kind.DATE)) {
             return Sent.DATE;
-        } else if (type.is(Kind.INTERVAL)
+        } else if (type.is(Kind.INTERVAL, Kind.JSON)
                 || type.isTemporal()
                 || types.of(operation.left()).isTemporal()) {
             return Sent.UNTYPED;
@@ -541,8 +549,7 @@ final class Expressions {
                                             + " datetime(x, '+1 day'), or unixepoch(x) - unixepoch(y).")));
 
         } else if (isNoNumber(left) || isNoNumber(right)) {
-            throw refusal(
-                    operation, "Only numbers can be computed with. For JSON, use a function such as json_remove.");
+            throw refusal(operation, "Only numbers can be computed with. Add a cast.");
         } else if (keepsFraction(operation)) {
             out.replace(operation.operatorSpan(), "* 1.0 /");
         } else if (isDecimalRemainder(operation)) {
@@ -606,7 +613,7 @@ final class Expressions {
     }
 
     private Sent sentCast(Cast cast) throws SQLException {
-        if (types.isSqlites(cast)) {
+        if (staysSqlites(cast)) {
             return new Sent.As(cast);
         } else if (types.of(cast).is(Kind.INTERVAL)) {
             return Sent.UNTYPED;
@@ -616,8 +623,17 @@ final class Expressions {
                 : sent.ofCast(cast, cast.value(), target(cast), value -> converted(cast, value));
     }
 
+    /** An index may have the CAST of a JSON field as SQLite reads it. */
+    private boolean staysSqlites(Cast cast) throws SQLException {
+        return types.isSqlites(cast)
+                || (cast.isStandard()
+                        && JsonTexts.isExtraction(cast.value())
+                        && types.of(cast).is(Kind.INTEGER, Kind.FLOAT, Kind.TEXT)
+                        && context.mayBeIndexed(cast));
+    }
+
     private void cast(Cast cast) throws SQLException {
-        if (types.isSqlites(cast)) {
+        if (staysSqlites(cast)) {
             return;
         } else if (types.of(cast).is(Kind.INTERVAL)) {
             intervals.cast(cast);

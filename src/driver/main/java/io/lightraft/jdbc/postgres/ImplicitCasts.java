@@ -170,7 +170,14 @@ final class ImplicitCasts {
     /** Makes the two sides of {@code IN (SELECT …)} comparable. */
     void lookUp(Expression value, Subquery rows) throws SQLException {
         DataType type = types.of(value);
-        if (type.is(Kind.DATE) && types.of(rows).is(Kind.TIMESTAMP)) {
+        if (type.is(Kind.JSON) && types.of(rows).is(Kind.JSON)) {
+            sent.cast(
+                    value,
+                    type,
+                    given -> JsonSql.converted(JsonSql.COMPARABLE, given.fragment())
+                            .sql());
+            sent.castColumns(rows.query(), List.of(json -> JsonSql.converted(JsonSql.COMPARABLE, json)));
+        } else if (type.is(Kind.DATE) && types.of(rows).is(Kind.TIMESTAMP)) {
             sent.castColumns(rows.query(), List.of(ImplicitCasts::besideDates));
         } else if (type.is(Kind.TIMESTAMP) && !isSimple(value) && types.of(rows).is(Kind.DATE)) {
             sent.cast(value, type, given -> besideDates(given.fragment()).sql());

@@ -57,7 +57,10 @@ final class Indexes {
             String term = term(item);
             columns.add(term.startsWith("(") ? "expr" : new Cursor(term).word());
             // A search index would have no use, but a later migration may drop it.
-            terms.add(isOrdered ? tables.indexed(term, table).sql() : "(0 + 0)");
+            terms.add(
+                    isOrdered
+                            ? (isUnique ? tables.uniquelyIndexed(term, table) : tables.indexed(term, table)).sql()
+                            : "(0 + 0)");
         }
         skipOptions(words, columns);
         String condition =

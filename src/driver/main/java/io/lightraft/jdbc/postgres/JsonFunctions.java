@@ -81,9 +81,21 @@ final class JsonFunctions {
     static void refusePath(Invocation call) throws SQLException {
         if (call.count() > 1
                 && call.value(1).text().filter(path -> path.startsWith("{")).isPresent()) {
-            throw call.refusal("Write json_set(doc, '$.key', json(value)).");
+            throw call.refusal("Write jsonb_set, or join arrays with ||.");
         }
         call.keep();
+    }
+
+    /** SQLite gives 0 for what is no array. */
+    static void arrayLength(Invocation call) throws SQLException {
+        call.rename("json_array_length");
+        if (call.count() == 1
+                && !call.expressions().isDefinition
+                && !call.expressions().context.isIndexedAs(call.sql())) {
+            String failure =
+                    Failures.raise("22023", "Only an array has a length. Leave out the other rows with json_type.");
+            call.fill("CASE WHEN json_type($1) <> 'array' THEN " + failure + " ELSE json_array_length($1) END");
+        }
     }
 
     /** Each element brings its own space, because SQLite takes no separator with DISTINCT. */
@@ -108,6 +120,11 @@ final class JsonFunctions {
 
     /** Translates SQLite's own functions, in which jOOQ nests rows. It reads a time without an offset in the JVM's zone. */
     static void addOffsets(Invocation call) throws SQLException {
+        if (call.function().equals("JSON_OBJECT")
+                && call.count() > 0
+                && call.value(0).text().orElse("").startsWith("{")) {
+            throw call.refusal("Write json_build_object(key, value).");
+        }
         call.keep();
         for (Expression argument : call.node().arguments()) {
             String offset = offsetOf(call, call.expressions().context.baseColumn(argument));

@@ -9,10 +9,13 @@ import java.sql.SQLException;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Compares JSON by its value. It is stored as the text that the program gave, in which 10 comes before 2. */
 final class JsonOrder {
     private static final Set<Form> COMPARED = EnumSet.of(Form.OPERATOR, Form.IS, Form.BETWEEN, Form.IN_LIST);
+
+    private static final Pattern WORD = Pattern.compile("true|false|null|\"[\\w ]*\"");
 
     private JsonOrder() {}
 
@@ -35,14 +38,36 @@ final class JsonOrder {
                 || expressions.context.mayBeIndexed(comparison.whole())) {
             return;
         }
+        boolean byValue = !hasOneSpelling(expressions, sides);
         for (Expression side : sides) {
             String json = expressions.out.sql(side);
             if (!comparison.isEquality()) {
                 expressions.out.replace(side, sortKey(json));
+            } else if (byValue) {
+                expressions.out.convert(side, value -> JsonSql.converted(JsonSql.COMPARABLE, value));
             } else if (!isMinified(side)) {
                 expressions.out.replace(side, "json(" + json + ")");
             }
         }
+    }
+
+    /** Whether the text tells if the sides are equal, as for a plain word, or must stay for an index or a window. */
+    private static boolean hasOneSpelling(Expressions expressions, List<Expression> sides) throws SQLException {
+        int open = 0;
+        for (Expression side : sides) {
+            if (expressions.out.traits(side).isPinned()
+                    || (isMinified(side) && expressions.context.mayBeIndexed(side))) {
+                return true;
+            }
+            open += expressions
+                            .value(side)
+                            .text()
+                            .filter(WORD.asMatchPredicate())
+                            .isPresent()
+                    ? 0
+                    : 1;
+        }
+        return open < 2;
     }
 
     /** The result of {@code ->} has no spaces already, so it stays as an index has it. */

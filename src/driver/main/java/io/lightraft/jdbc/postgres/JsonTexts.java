@@ -14,6 +14,7 @@ import io.lightraft.jdbc.syntax.Rewriter;
 import io.lightraft.jdbc.syntax.Span;
 import io.lightraft.jdbc.syntax.Syntax;
 import io.lightraft.jdbc.syntax.Syntax.Item;
+import io.lightraft.jdbc.syntax.Syntax.Select;
 import io.lightraft.jdbc.syntax.Syntax.Upsert;
 import java.sql.SQLException;
 import java.util.HashSet;
@@ -29,7 +30,7 @@ import java.util.regex.Pattern;
  */
 final class JsonTexts {
     private static final Pattern NO_STRING = Pattern.compile("true|false|-?\\d+(\\.\\d+)?([eE][+-]?\\d+)?");
-    private static final String AS_TEXT = "iif(substr($1 -> $2, 1, 1) IN ('\"', 'n'), $1 ->> $2, $1 -> $2)";
+    static final String AS_TEXT = "iif(substr($1 -> $2, 1, 1) IN ('\"', 'n'), $1 ->> $2, $1 -> $2)";
 
     private final Expressions expressions;
     private final Rewriter out;
@@ -59,17 +60,28 @@ final class JsonTexts {
                 : List.of();
     }
 
+    static boolean isExtraction(Expression value) {
+        return value.bare() instanceof Binary operation && operation.operator().equals("->>");
+    }
+
+    private String asText(Binary extraction) throws SQLException {
+        return Fragment.fill(AS_TEXT, List.of(out.fragment(extraction.left()), out.fragment(extraction.right())))
+                .sql();
+    }
+
+    /** Whether a unique index has the text that an expression extracts. */
+    private boolean isIndexedAsText(Expression value) throws SQLException {
+        return isExtraction(value)
+                && !converted.contains(value.bare().span())
+                && expressions.context.isIndexedAs(asText((Binary) value.bare()));
+    }
+
     /** Makes an expression give a text, and returns whether it had a {@code ->>} for that. */
     boolean convert(Expression value) throws SQLException {
         List<Binary> extractions = extractions(value);
         for (Binary extraction : extractions) {
             if (converted.add(extraction.span())) {
-                out.replace(
-                        extraction,
-                        Fragment.fill(
-                                        AS_TEXT,
-                                        List.of(out.fragment(extraction.left()), out.fragment(extraction.right())))
-                                .sql());
+                out.replace(extraction, asText(extraction));
             }
         }
         return !extractions.isEmpty();
@@ -84,7 +96,15 @@ final class JsonTexts {
             return;
         }
         List<? extends Syntax> texts = List.of();
-        if (node instanceof Case choice) {
+        if (node instanceof Upsert upsert) {
+            for (Expression term : upsert.target()) {
+                if (isIndexedAsText(term)) {
+                    convert(term);
+                }
+            }
+        } else if (node instanceof Select select) {
+            texts = select.groupBy();
+        } else if (node instanceof Case choice) {
             texts = choice.results();
         } else if (node instanceof Item
                 || node instanceof Like
@@ -115,7 +135,10 @@ final class JsonTexts {
                 sides.stream().filter(side -> !extractions(side).isEmpty()).toList();
         List<Expression> others =
                 sides.stream().filter(side -> extractions(side).isEmpty()).toList();
-        if (extracted.isEmpty() || !meetsText(others)) {
+        if (extracted.size() == 1 && isIndexedAsText(extracted.get(0)) && !meetsNumber(others)) {
+            convert(extracted.get(0));
+            return Optional.empty();
+        } else if (extracted.isEmpty() || !(meetsText(others) || (others.isEmpty() && !isAnyIndexed(extracted)))) {
             return Optional.empty();
         }
         boolean namesIndex = expressions.tree.all(Upsert.class).stream()
@@ -143,6 +166,28 @@ final class JsonTexts {
             convert(side);
         }
         return lookup;
+    }
+
+    private boolean isAnyIndexed(List<Expression> values) throws SQLException {
+        for (Expression value : values) {
+            if (expressions.context.mayBeIndexed(value)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean meetsNumber(List<Expression> others) throws SQLException {
+        for (Expression other : others) {
+            if (other.bare() instanceof Parameter parameter) {
+                expressions.context.becomesJson(parameter);
+            }
+            if (expressions.types.of(other).isNumber()
+                    || expressions.types.of(other).is(Kind.BOOLEAN)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private boolean meetsText(List<Expression> others) throws SQLException {

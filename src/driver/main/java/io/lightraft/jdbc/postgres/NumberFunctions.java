@@ -29,6 +29,9 @@ final class NumberFunctions {
         call.keep();
         if (call.count() > 0) {
             call.expressions().makeExact(call.argument(0));
+            if (call.node().isDistinct()) {
+                call.expressions().jsonb.normalize(call.argument(0));
+            }
         }
     }
 

@@ -65,7 +65,7 @@ final class Signatures {
         // Aggregates and windows
         row("COUNT", DataType.BIGINT, NumberFunctions::ofExactValue);
         row("SUM", Types::ofSum, call -> call.expressions().decimals.sum(call));
-        row("AVG", Types::ofAverage, KEPT);
+        row("AVG", Types::ofAverage, call -> call.expressions().decimals.average(call));
         row("BOOL_OR", always(DataType.BOOLEAN), renamed("max"), ARGUMENT);
         row("BOOL_AND EVERY", always(DataType.BOOLEAN), renamed("min"), ARGUMENT);
         row("STRING_AGG", DataType.TEXT, TextFunctions::stringAgg);
@@ -117,14 +117,31 @@ final class Signatures {
         // Arrays, JSON and rows
         row("ARRAY", DataType.ARRAY, call -> call.replace("json_array(" + call.list() + ")"));
         row("ARRAY_AGG", DataType.ARRAY, ArrayFunctions::aggregate);
-        row("CARDINALITY JSONB_ARRAY_LENGTH", DataType.INTEGER, renamed("json_array_length"));
+        row("CARDINALITY", DataType.INTEGER, renamed("json_array_length"));
+        row("JSON_ARRAY_LENGTH JSONB_ARRAY_LENGTH", DataType.INTEGER, JsonFunctions::arrayLength);
         row("ARRAY_LENGTH", DataType.INTEGER, sql(2, "nullif(json_array_length($1) * ($2 = 1), 0)"));
         row("JSON_AGG JSONB_AGG", DataType.JSON, JsonFunctions::aggregate);
         row("JSON_BUILD_OBJECT JSONB_BUILD_OBJECT", DataType.JSON, JsonFunctions::buildObject);
         row("JSON_BUILD_ARRAY JSONB_BUILD_ARRAY", DataType.JSON, JsonFunctions::buildArray);
-        row("TO_JSON ROW_TO_JSON", DataType.JSON, JsonFunctions::toJson);
-        row("TO_JSONB", DataType.JSON, refused("Write to_json."));
-        row("JSONB_SET JSONB_INSERT", DataType.UNKNOWN, JsonFunctions::refusePath);
+        row("TO_JSON TO_JSONB ROW_TO_JSON", DataType.JSON, JsonFunctions::toJson);
+        row(
+                "JSONB_SET",
+                (types, call) -> Typed.of(JsonOperators.isSqlites(call) ? DataType.UNKNOWN : DataType.JSONB),
+                call -> call.expressions().jsonb.set(call));
+        row(
+                "JSONB_EXTRACT_PATH",
+                DataType.JSONB,
+                call -> call.expressions().jsonb.extract(call));
+        row("JSON_EXTRACT_PATH", DataType.JSON, call -> call.expressions().jsonb.extract(call));
+        row(
+                "JSONB_EXTRACT_PATH_TEXT JSON_EXTRACT_PATH_TEXT",
+                DataType.TEXT,
+                call -> call.expressions().jsonb.extract(call));
+        row(
+                "JSONB_EACH JSONB_OBJECT",
+                DataType.UNKNOWN,
+                refused("Select key and value from json_each, or write jsonb_build_object."));
+        row("JSONB_INSERT", DataType.UNKNOWN, JsonFunctions::refusePath);
         row("JSON_ARRAY JSON_OBJECT JSON_GROUP_ARRAY", DataType.UNKNOWN, JsonFunctions::addOffsets);
         row(
                 "GENERATE_SERIES",

@@ -35,6 +35,13 @@ final class Tables {
         void apply(TableEdit edit) throws SQLException;
     }
 
+    /** What an expression is a part of. */
+    private enum Use {
+        STORED,
+        INDEXED,
+        UNIQUE
+    }
+
     private static final String TEMPORARY = "pg_temp";
 
     final Schema schema;
@@ -294,19 +301,24 @@ final class Tables {
 
     /** Translates SQL that becomes part of a definition, and may use the columns of a table. */
     Value expression(String sql, CreateTable table) throws SQLException {
-        return translate(sql, Optional.of(table), /* isIndexed= */ false);
+        return translate(sql, Optional.of(table), Use.STORED);
     }
 
     /** Like {@link #expression}, for a term or the condition of an index. */
     Value indexed(String sql, CreateTable table) throws SQLException {
-        return translate(sql, Optional.of(table), /* isIndexed= */ true);
+        return translate(sql, Optional.of(table), Use.INDEXED);
+    }
+
+    /** Like {@link #indexed}, for a term of a unique index. */
+    Value uniquelyIndexed(String sql, CreateTable table) throws SQLException {
+        return translate(sql, Optional.of(table), Use.UNIQUE);
     }
 
     Value defaultValue(String sql) throws SQLException {
-        return translate(sql, Optional.empty(), /* isIndexed= */ false);
+        return translate(sql, Optional.empty(), Use.STORED);
     }
 
-    private Value translate(String sql, Optional<CreateTable> table, boolean isIndexed) throws SQLException {
+    private Value translate(String sql, Optional<CreateTable> table, Use use) throws SQLException {
         SyntaxTree tree = Expressions.parseDefinition(sql).orElse(null);
         if (tree == null) {
             return new Value(sql, DataType.UNKNOWN);
@@ -325,19 +337,19 @@ final class Tables {
                     .with(Declaration.of(table.orElseThrow(), column, /* isKey= */ false)));
         };
         Types types = new Types(names, declared, Dialect.POSTGRESQL, ParameterTypes.NONE);
-        return new Expressions(tree, names, types, new Definition(sql, table.isEmpty(), isIndexed), casts)
+        return new Expressions(tree, names, types, new Definition(sql, table.isEmpty(), use), casts)
                 .rewriteDefinition();
     }
 
     private final class Definition implements Expressions.Context {
         private final String sql;
         private final boolean isDefault;
-        private final boolean isIndexed;
+        private final Use use;
 
-        Definition(String sql, boolean isDefault, boolean isIndexed) {
+        Definition(String sql, boolean isDefault, Use use) {
             this.sql = sql;
             this.isDefault = isDefault;
-            this.isIndexed = isIndexed;
+            this.use = use;
         }
 
         @Override
@@ -368,7 +380,12 @@ final class Tables {
 
         @Override
         public boolean mayBeIndexed(Expression value) {
-            return isIndexed;
+            return use != Use.STORED;
+        }
+
+        @Override
+        public boolean isUnique() {
+            return use == Use.UNIQUE;
         }
 
         @Override

@@ -140,7 +140,11 @@ final class TypeChecks {
 
     private void checkOperator(Binary operation) throws SQLException {
         switch (operation.operator()) {
-            case "+", "-", "*", "/" -> requireOperands(operation, type -> !type.is(Kind.TEXT, Kind.BOOLEAN));
+            case "+", "-", "*", "/" -> {
+                if (!types.of(operation).is(Kind.JSON)) {
+                    requireOperands(operation, type -> !type.is(Kind.TEXT, Kind.BOOLEAN));
+                }
+            }
             case "%" -> requireOperands(operation, type -> type.is(Kind.INTEGER, Kind.DECIMAL));
             case "&", "|", "<<", ">>" -> requireOperands(operation, type -> type.is(Kind.INTEGER));
             case "~", "~*", "!~", "!~*" -> requireOperands(operation, type -> type.is(Kind.TEXT));

@@ -145,7 +145,7 @@ final class Types {
                 : value instanceof Call call && EDITS_TEXT.contains(call.function());
         for (Syntax part : editsText ? value.children() : List.<Syntax>of()) { // a time is stored as a text
             Typed typed = typed((Expression) part);
-            boolean isConstant = part instanceof Literal || part instanceof Parameter;
+            boolean isConstant = part instanceof Literal || (part instanceof Parameter && value instanceof Binary);
             if (typed.type.isTemporal() || (!typed.isCertain() && !isConstant)) {
                 return true;
             }
@@ -292,6 +292,7 @@ final class Types {
         return cast.isStandard()
                 && (target.is(Kind.INTEGER, Kind.FLOAT, Kind.TEXT, Kind.BYTES) || target.equals(DataType.NUMERIC))
                 && !cast.value().isLiteral(Literal.Kind.TEXT)
+                && !(dialect == Dialect.POSTGRESQL && JsonTexts.isExtraction(cast.value()))
                 && of(cast.value()).is(Kind.UNKNOWN);
     }
 
@@ -310,13 +311,32 @@ final class Types {
 
     private DataType ofOperator(Binary operation) throws SQLException {
         return switch (operation.operator()) {
-            case "||" -> ofConcatenation(of(operation.left()), of(operation.right()));
-            case "->" -> DataType.JSON;
+            case "||" ->
+                dialect == Dialect.POSTGRESQL && joinsJson(operation)
+                        ? DataType.JSONB
+                        : ofConcatenation(of(operation.left()), of(operation.right()));
+            case "->", "#>" -> of(operation.left()).equals(DataType.JSONB) ? DataType.JSONB : DataType.JSON;
+            case "#>>" -> DataType.TEXT;
             case "->>" -> DataType.UNKNOWN; // SQLite gives a number as a number
             case "&", "|", "<<", ">>" -> common(of(operation.left()), of(operation.right()));
             case "AT TIME ZONE" -> DataType.TIMESTAMP;
             default -> DataType.BOOLEAN;
         };
+    }
+
+    private boolean joinsJson(Binary operation) throws SQLException {
+        return joinsJson(operation.left(), operation.right()) || joinsJson(operation.right(), operation.left());
+    }
+
+    /** Beside a text, and as the type {@code json}, it is joined as a text. */
+    private boolean joinsJson(Expression json, Expression other) throws SQLException {
+        if (!of(json).is(Kind.JSON)) {
+            return false;
+        } else if (other.bare() instanceof Literal text && text.kind() == Literal.Kind.TEXT) {
+            return of(json).equals(DataType.JSONB) || text.value().matches("(?s)\\s*[{\\[].*");
+        }
+        return of(other).is(Kind.JSON, Kind.UNKNOWN)
+                && !(other.bare() instanceof Binary text && text.operator().equals("->>"));
     }
 
     private DataType ofConcatenation(DataType left, DataType right) {
@@ -332,6 +352,9 @@ final class Types {
         Typed left = typed(operation.left());
         Typed right = typed(operation.right());
         String operator = operation.operator();
+        if (operator.equals("-") && left.type.is(Kind.JSON)) {
+            return Typed.of(DataType.JSONB);
+        }
         boolean isLeftMoment = left.type.is(Kind.DATE, Kind.TIMESTAMP) || isUntypedParameter(operation.left());
         boolean isRightMoment = right.type.is(Kind.DATE, Kind.TIMESTAMP) || isUntypedParameter(operation.right());
         if (operator.equals("-")

@@ -30,6 +30,8 @@ public enum Dialect {
             case "BETWEEN", "IN", "LIKE", "GLOB", "REGEXP", "MATCH" -> isSqlite ? 5 : 7;
             case "ILIKE" -> isSqlite ? NONE : 7;
             case "&", "|", "<<", ">>", "~", "~*", "!~", "!~*" -> 8;
+            case "@>", "<@", "?", "?|", "?&" -> isSqlite ? NONE : 8;
+            case "#>", "#>>" -> isSqlite ? NONE : 11;
             case "+", "-" -> 9;
             case "*", "/", "%" -> 10;
             case "||" -> isSqlite ? 11 : 8;

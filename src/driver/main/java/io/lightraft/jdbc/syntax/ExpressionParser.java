@@ -70,6 +70,11 @@ final class ExpressionParser {
         if (in.sees("NOT") && in.seesAny(1, "BETWEEN", "IN", "LIKE", "ILIKE", "GLOB", "REGEXP", "MATCH", "NULL")) {
             return in.word(1).equals("NULL") ? "NOTNULL" : in.word(1);
         }
+        if (in.word(0).startsWith("??")) {
+            return in.word(0).substring(1);
+        } else if (in.peek(0).kind() == Kind.PARAMETER && in.peek(0).text().equals("?")) { // no operand can stand here
+            return in.seesAny(1, "|", "&") ? "?" + in.word(1) : "?";
+        }
         return in.sees("AT") && in.word(1).equals("TIME") ? "AT TIME ZONE" : in.word(0);
     }
 
@@ -124,6 +129,8 @@ final class ExpressionParser {
     private String restOfOperator(String operator) throws SQLException {
         if (operator.equals("AT TIME ZONE")) {
             in.expect("TIME", "ZONE");
+        } else if (operator.equals("?|") || operator.equals("?&")) {
+            in.acceptAny("|", "&");
         }
         return switch (operator) {
             case "IS" -> in.accept("NOT") == in.accept("DISTINCT", "FROM") ? "IS" : "IS NOT";

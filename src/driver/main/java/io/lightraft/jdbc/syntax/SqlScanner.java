@@ -22,6 +22,9 @@ public final class SqlScanner {
     private static final List<String> LONG_SYMBOLS =
             List.of("->>", "!~*", "->", "<=", ">=", "<>", "!=", "==", "<<", ">>", "||", "::", "!~", "~*");
 
+    /** JDBC doubles a question mark that is no parameter. */
+    private static final List<String> JSON_OPERATORS = List.of("#>>", "??|", "??&", "#>", "@>", "<@", "??");
+
     private static final char BYTE_ORDER_MARK = '\uFEFF';
     private static final char LAST_ASCII = 0x7F;
 
@@ -152,6 +155,8 @@ public final class SqlScanner {
             return readQuoted(Kind.BLOB, second);
         } else if (isDigit(first) || (first == '.' && isDigit(second))) {
             return readNumber();
+        } else if (dialect == Dialect.POSTGRESQL && "@<#?".indexOf(first) >= 0 && readJsonOperator()) {
+            return Kind.SYMBOL;
         } else if (first == '?') {
             skipDigits();
             return Kind.PARAMETER;
@@ -166,6 +171,16 @@ public final class SqlScanner {
             }
         }
         return Kind.SYMBOL;
+    }
+
+    private boolean readJsonOperator() {
+        for (String operator : JSON_OPERATORS) {
+            if (sql.startsWith(operator, start)) {
+                end = start + operator.length();
+                return true;
+            }
+        }
+        return false;
     }
 
     private Kind readQuoted(Kind closed, char quote) {

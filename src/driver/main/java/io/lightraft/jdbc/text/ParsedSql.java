@@ -138,9 +138,11 @@ public final class ParsedSql {
         return count;
     }
 
-    /** Like {@link #parameterCount}. To SQLite, the brackets of {@code ARRAY[?]} would quote a name. */
+    /** Like {@link #parameterCount}. To SQLite, the brackets of {@code ARRAY[?]} would quote a name, and the operator {@code ??} be two. */
     public int parameterCount(Dialect dialect) {
-        return dialect == Dialect.SQLITE || text.indexOf('[') < 0 ? parameterCount() : countParameters(dialect);
+        return dialect == Dialect.SQLITE || (text.indexOf('[') < 0 && !text.contains("??"))
+                ? parameterCount()
+                : countParameters(dialect);
     }
 
     private int countParameters(Dialect dialect) {

@@ -111,8 +111,6 @@ class PostgresOptionTests {
             CREATE SEQUENCE s CYCLE                                | 2: CYCLE               | only count up
             ALTER TABLE t ADD UNIQUE NULLS NOT DISTINCT (at)       | 2: NULLS NOT DISTINCT  | partial unique index
             SELECT~ 2 ^ id FROM t                                  | 3: ^                   | power(x, y)
-            SELECT~~ at #>> '{a}' FROM t                           | 4: #>>                 | doc ->>
-            SELECT id FROM t WHERE at @> '{}'                      | 2: @>                  | json_each
             SELECT id FROM t WHERE at @@ 'word'                    | 2: @@                  | FTS5
             SELECT id FROM t GROUP BY ROLLUP (id)                  | 2: ROLLUP              | UNION ALL
             SELECT id FROM t WHERE id > ALL (SELECT 1)             | 2: ALL (SELECT 1)      | min or max
@@ -122,12 +120,10 @@ class PostgresOptionTests {
             UPDATE t SET id = 1 FROM t u RETURNING u.id            | 2: u.id in RETURNING   | changed table
             LOCK TABLE t                                           | 2: LOCK TABLE          | FOR UPDATE
             UPDATE t SET at = at AT TIME ZONE 'Asia/Tokyo'         | 2: at AT TIME ZONE     | as instants
-            SELECT to_jsonb(t) FROM t                              | 2: to_jsonb(t)         | to_json
             SELECT json_agg(t.*) FROM t                            | 2: (t.*                | json_agg(t)
             SELECT extract(year FROM age(at, at)) FROM t           | 2: age(at, at)         | 18 years
             SELECT * FROM jsonb_array_elements('[]')               | 2: jsonb_array_elem    | json_each
             SELECT * FROM jsonb_each_text('{}')                    | 2: jsonb_each_text     | key and value
-            SELECT id FROM t WHERE at ? 'key'                      | 2: ? 'key'             | IS NOT NULL
             SELECT at + make_interval(weeks := 2) FROM t           | 2: :=                  | =>
             SELECT id FROM t WHERE at[1] = 'a'                     | 2: [1]                 | ->> 0
             SELECT current_schema()                                | 2: current_schema      | 'public'

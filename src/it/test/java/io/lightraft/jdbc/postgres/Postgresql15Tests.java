@@ -57,6 +57,15 @@ class Postgresql15Tests {
         Long id;
     }
 
+    @Entity(name = "Visit")
+    static class Visit {
+        @Id
+        Long id;
+
+        String name;
+        LocalDateTime start;
+    }
+
     @Entity(name = "Note")
     static class Note {
         @Id
@@ -375,5 +384,79 @@ class Postgresql15Tests {
         }
         assertThat(db.queryForList("SELECT plain FROM t ORDER BY name COLLATE \"C\"", String.class))
                 .containsExactly("Anna", "Zoe", "anna", "Émile");
+    }
+
+    @Test
+    void jsonbTakesParametersAndFindsRowsInAnySpelling() throws SQLException {
+        db.execute("CREATE TABLE t(id int, doc jsonb)");
+        db.update("INSERT INTO t VALUES (1, ?), (2, ?::jsonb)", "{\"b\":1,\"a\":[2]}", "{\"a\":[2],\"b\":1}");
+        try (Connection plain = node.connect("")) {
+            plain.createStatement().execute("INSERT INTO t VALUES (3, '{ \"b\":1.0, \"a\":[2] }')");
+        }
+
+        assertThat(db.queryForList("SELECT doc FROM t WHERE id < 3", String.class))
+                .containsOnly("{\"a\": [2], \"b\": 1}");
+        assertThat(db.queryForList(
+                        "SELECT id FROM t WHERE doc = ?::jsonb AND doc @> ?::jsonb AND doc ?? ?"
+                                + " AND jsonb_extract_path_text(doc, ?, ?) = ?",
+                        Integer.class,
+                        "{\"b\": 1, \"a\": [2]}",
+                        "{\"a\": [2]}",
+                        "b",
+                        "a",
+                        "0",
+                        "2"))
+                .containsExactly(1, 2, 3);
+        assertThat(db.queryForObject(
+                        "UPDATE t SET doc = jsonb_set(doc, ?::text[], ?::jsonb) - ? WHERE id = 3 RETURNING doc",
+                        String.class,
+                        "{a,0}",
+                        "\"x\"",
+                        "b"))
+                .isEqualTo("{\"a\": [\"x\"]}");
+    }
+
+    @Test
+    void aUniqueIndexOnAJsonFieldServesItsLookups() {
+        db.execute("CREATE TABLE t(doc jsonb); CREATE UNIQUE INDEX t_no ON t((doc ->> 'no'))");
+
+        for (String number : List.of("A-7", "100")) {
+            assertThat(db.queryForList("EXPLAIN QUERY PLAN SELECT * FROM t WHERE doc ->> 'no' = ?", number)
+                            .toString())
+                    .contains("USING INDEX t_no");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "regexp_replace('Müller!', '\\W', '', 'g') = 'Müller'",
+                "'René' ~ '^[[:alpha:]]+$' AND 'É' !~ '[[:lower:]]'",
+                "'é-1' ~ '^[\\w-]+$' AND 'a]' ~ '^[]a]+$' AND '\\w' ~ '\\\\w'",
+                "substring('à b' FROM '\\w+') = 'à'"
+            })
+    void aRegularExpressionKnowsAllLetters(String condition) {
+        assertThat(db.queryForObject("SELECT " + condition, Boolean.class)).isTrue();
+    }
+
+    @Test
+    void theSqlOfHibernatesDialectPassesTheChecksOfTypes() {
+        Configuration configuration = new Configuration()
+                .addAnnotatedClass(Visit.class)
+                .setProperty("hibernate.connection.url", node.url + OPTION)
+                .setProperty("hibernate.hbm2ddl.auto", "create");
+        LocalDateTime noon = LocalDateTime.of(2026, 3, 1, 12, 0);
+        try (SessionFactory factory = configuration.buildSessionFactory()) {
+            db.update("INSERT INTO Visit(id, name, start) VALUES (1, 'Ann', ?)", noon);
+
+            Object[] row = factory.fromSession(session -> session.createSelectionQuery(
+                            "select (start - :earlier) by minute, right(name, 2), var_pop(id) from Visit"
+                                    + " where start + 1 day > :earlier group by id",
+                            Object[].class)
+                    .setParameter("earlier", noon.minusHours(1))
+                    .getSingleResult());
+
+            assertThat(row).containsExactly(60L, "nn", 0.0);
+        }
     }
 }
