@@ -100,7 +100,7 @@ final class SqliteFunctions {
     private void aggregates() {
         common.windowFunctions();
         common.listagg_stringAgg("text");
-        String population = "(variance(?1)*(count(?1)-1)/count(?1))";
+        String population = "(coalesce(variance(?1),0.0)*(count(?1)-1)/nullif(count(?1),0))";
         String sample = "(case when count(?1)>1 then variance(?1) end)";
         define("var_pop", Double.class, population, NUMERIC);
         define("var_samp", Double.class, sample, NUMERIC);

@@ -46,8 +46,22 @@ final class ArrayFunctions {
         out = expressions.out;
     }
 
+    static void construct(Invocation call) throws SQLException {
+        requireOneDimension(call);
+        call.replace("json_array(" + call.list() + ")");
+    }
+
+    private static void requireOneDimension(Invocation call) throws SQLException {
+        for (Value element : call.values()) {
+            if (element.type().is(Kind.ARRAY)) {
+                throw call.refusal("An array has one dimension. Nest values with json_agg or json_build_array.");
+            }
+        }
+    }
+
     /** PostgreSQL gives NULL for no rows. */
     static void aggregate(Invocation call) throws SQLException {
+        requireOneDimension(call);
         call.aggregate("json_group_array", call.value(0).sql());
         call.replace("nullif(" + call.sql() + ", '[]')");
     }

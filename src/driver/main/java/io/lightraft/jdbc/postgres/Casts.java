@@ -348,7 +348,7 @@ final class Casts {
             case ARRAY ->
                 text.equals("{}")
                         ? Optional.of("'[]'")
-                        : matching(text, "(?s)\\[.*").map(Casts::quoted);
+                        : matching(text, "(?s)\\[.*]\\s*").map(Casts::quoted);
             default -> Optional.of(quoted(text));
         };
         return converted.orElseThrow(() -> new Refusal(

@@ -61,6 +61,10 @@ final class Clauses {
         }
         QueryColumns.keepLabels(node, tree, out);
         if (node instanceof Select select && select.items().isEmpty()) { // as in EXISTS (SELECT FROM t)
+            if (tree.root() instanceof Query result
+                    && result.arms().stream().anyMatch(arm -> arm.span().equals(select.span()))) {
+                throw new Refusal(tree.source(select), "Select at least one value.");
+            }
             Span rest = select.from().orElseThrow().span().through(select.span());
             out.replace(select, "SELECT NULL FROM " + out.sql(rest));
         } else if (node instanceof Select select) {

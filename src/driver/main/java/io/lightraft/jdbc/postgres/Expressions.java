@@ -585,6 +585,18 @@ final class Expressions {
 
     /** SQLite's {@code %} cuts off the fractions, and its {@code mod} computes with floats. */
     void remainder(Binary operation) throws SQLException {
+        for (Syntax node : operation.insideOut(inner -> !(inner instanceof Subquery))) {
+            if (node instanceof Literal number
+                    && Decimals.parse(number.value())
+                            .filter(exact -> Decimals.exactValue(exact).isEmpty()
+                                    || exact.abs().doubleValue() > Long.MAX_VALUE)
+                            .isPresent()) {
+                throw refusal(
+                        number,
+                        "A remainder needs all digits, and a decimal has " + Decimals.DIGITS
+                                + ". Compute it in the application.");
+            }
+        }
         OptionalInt places = types.typed(operation).places();
         String left = value(operation.left()).operand();
         String right = value(operation.right()).operand();

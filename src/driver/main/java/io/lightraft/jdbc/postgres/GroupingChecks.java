@@ -64,6 +64,9 @@ final class GroupingChecks {
             for (Syntax arm : query.arms()) {
                 if (arm instanceof Select select) {
                     new GroupingChecks(binding, select).check(order);
+                    if (select.isDistinct() && !order.isEmpty()) {
+                        new GroupingChecks(binding, select).checkDistinct(order);
+                    }
                 }
             }
         }
@@ -94,10 +97,37 @@ final class GroupingChecks {
             return;
         }
         for (Expression term : select.groupBy()) {
-            addTerm(term.bare());
+            addTerm(term.bare(), /* mayNameResult= */ true);
         }
         for (Syntax result : results) {
-            requireGrouped(result);
+            Optional<String> column = ungrouped(result);
+            if (column.isPresent()) {
+                throw Invalid.statement(
+                        Invalid.GROUPING,
+                        "The column " + column.get()
+                                + " must appear in GROUP BY or be used in an aggregate function. Group by"
+                                + " it or by its table's primary key, or write min(" + column.get() + ").");
+            }
+        }
+    }
+
+    /** Rows that DISTINCT has merged may differ in what is not selected. */
+    private void checkDistinct(List<Item> order) throws SQLException {
+        if (select.groups() != Select.Groups.NONE
+                || select.items().stream().anyMatch(item -> item.value() instanceof Star)) {
+            return;
+        }
+        for (Item item : select.items()) {
+            addTerm(item.value().bare(), /* mayNameResult= */ false);
+        }
+        for (Item term : order) {
+            Optional<String> column = resultNamed(term.value()).isPresent() ? Optional.empty() : ungrouped(term);
+            if (column.isPresent()) {
+                throw Invalid.statement(
+                        Invalid.COLUMN_REFERENCE,
+                        "With SELECT DISTINCT, ORDER BY can use only what is selected. Select " + column.get()
+                                + " too, or write GROUP BY.");
+            }
         }
     }
 
@@ -151,45 +181,49 @@ final class GroupingChecks {
                 .findFirst();
     }
 
-    private void addTerm(Expression term) throws SQLException {
+    private void addTerm(Expression term, boolean mayNameResult) throws SQLException {
         Optional<Column> column = term instanceof Reference name ? ownColumn(name) : Optional.empty();
-        Optional<Names.Column> result = column.isPresent() ? Optional.empty() : resultNamed(term);
+        Optional<Names.Column> result = column.isPresent() || !mayNameResult ? Optional.empty() : resultNamed(term);
         if (column.isPresent()) {
             grouped.add(column.get());
             if (names.isAmbiguous((Reference) term)) {
                 joinedNames.add(column.get().key);
             }
         } else if (result.isEmpty()) {
-            terms.add(term instanceof Collate collated ? collated.value().orElse(term) : term);
+            if (term instanceof Collate collated && collated.value().isPresent()) {
+                addTerm(collated.value().get().bare(), mayNameResult);
+            } else {
+                terms.add(term);
+            }
         } else if (result.get().origins().size() == 1
                 && result.get().origins().get(0) instanceof Names.Selected selected
                 && select.items().stream()
                         .anyMatch(item ->
                                 item.value().span().equals(selected.value().span()))) {
-            Optional<Column> passed =
-                    selected.value().bare() instanceof Reference name ? ownColumn(name) : Optional.empty();
-            passed.ifPresentOrElse(grouped::add, () -> terms.add(selected.value()));
+
+            addTerm(selected.value().bare(), /* mayNameResult= */ false);
         } else { // a column of a star
             joinedNames.add(Name.key(result.get().name()));
         }
     }
 
-    private void requireGrouped(Syntax result) throws SQLException {
+    /** Returns a column in a result that may have several values in a group. */
+    private Optional<String> ungrouped(Syntax result) throws SQLException {
+        if (result instanceof Item item && item.value() instanceof Star star) {
+            return ungroupedOf(star);
+        }
         Deque<Syntax> waiting = new ArrayDeque<>(List.of(result));
         while (!waiting.isEmpty()) {
             Syntax node = waiting.pop();
-            if (node instanceof Expression value && isTerm(value)) {
-                continue;
-            } else if (node instanceof Reference name && ownColumn(name).isPresent()) {
-                requireGrouped(ownColumn(name).get(), binding.tree().source(name));
-            } else if (node instanceof Item item
-                    && item.value() instanceof Star star
-                    && select.items().contains(item)) {
-                requireGroupedStar(star);
-            } else if (!isAggregate(node) || isOfSubquery(node, result)) {
+            Optional<Column> column = node instanceof Reference name ? ownColumn(name) : Optional.empty();
+            if (column.isPresent() && !hasOneValue(column.get())) {
+                return Optional.of(binding.tree().source(node));
+            } else if (!(node instanceof Expression value && isTerm(value))
+                    && (!isAggregate(node) || isOfSubquery(node, result))) {
                 waiting.addAll(node.children());
             }
         }
+        return Optional.empty();
     }
 
     /** Whether an aggregate combines the rows of a subquery, for which this query's columns are constants. */
@@ -208,7 +242,7 @@ final class GroupingChecks {
         return false;
     }
 
-    private void requireGroupedStar(Star star) throws SQLException {
+    private Optional<String> ungroupedOf(Star star) throws SQLException {
         for (Syntax source : sources.values()) {
             Optional<Name> alias = source instanceof Table table
                     ? table.alias().or(() -> Optional.of(table.name()))
@@ -216,19 +250,17 @@ final class GroupingChecks {
             if (star.table().isEmpty()
                     || alias.filter(name -> name.is(star.table())).isPresent()) {
                 for (Names.Column column : names.columns(source)) {
-                    requireGrouped(new Column(source.span(), Name.key(column.name())), column.name());
+                    if (!hasOneValue(new Column(source.span(), Name.key(column.name())))) {
+                        return Optional.of(column.name());
+                    }
                 }
             }
         }
+        return Optional.empty();
     }
 
-    private void requireGrouped(Column column, String written) throws SQLException {
-        if (!isGrouped(column) && !hasGroupedKey(column.table)) {
-            throw Invalid.statement(
-                    Invalid.GROUPING,
-                    "The column " + written + " must appear in GROUP BY or be used in an aggregate function. Group by"
-                            + " it or by its table's primary key, or write min(" + written + ").");
-        }
+    private boolean hasOneValue(Column column) throws SQLException {
+        return isGrouped(column) || hasGroupedKey(column.table);
     }
 
     private boolean isGrouped(Column column) {

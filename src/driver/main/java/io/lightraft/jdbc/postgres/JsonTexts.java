@@ -32,6 +32,11 @@ final class JsonTexts {
     private static final Pattern NO_STRING = Pattern.compile("true|false|-?\\d+(\\.\\d+)?([eE][+-]?\\d+)?");
     static final String AS_TEXT = "iif(substr($1 -> $2, 1, 1) IN ('\"', 'n'), $1 ->> $2, $1 -> $2)";
 
+    /** Like {@link #AS_TEXT}, with the spaces of {@code jsonb} in an object or array. */
+    private static final String WITH_SPACES =
+            "CASE WHEN $1 -> $2 GLOB '[[{]*' THEN replace(replace(json_pretty($1 -> $2, ''),"
+                    + " ',' || char(10), ', '), char(10), '') ELSE " + AS_TEXT + " END";
+
     private final Expressions expressions;
     private final Rewriter out;
     private final Set<Span> converted = new HashSet<>();
@@ -64,8 +69,8 @@ final class JsonTexts {
         return value.bare() instanceof Binary operation && operation.operator().equals("->>");
     }
 
-    private String asText(Binary extraction) throws SQLException {
-        return Fragment.fill(AS_TEXT, List.of(out.fragment(extraction.left()), out.fragment(extraction.right())))
+    private String filled(String template, Binary extraction) throws SQLException {
+        return Fragment.fill(template, List.of(out.fragment(extraction.left()), out.fragment(extraction.right())))
                 .sql();
     }
 
@@ -73,15 +78,19 @@ final class JsonTexts {
     private boolean isIndexedAsText(Expression value) throws SQLException {
         return isExtraction(value)
                 && !converted.contains(value.bare().span())
-                && expressions.context.isIndexedAs(asText((Binary) value.bare()));
+                && expressions.context.isIndexedAs(filled(AS_TEXT, (Binary) value.bare()));
     }
 
     /** Makes an expression give a text, and returns whether it had a {@code ->>} for that. */
     boolean convert(Expression value) throws SQLException {
+        return convert(value, AS_TEXT);
+    }
+
+    private boolean convert(Expression value, String template) throws SQLException {
         List<Binary> extractions = extractions(value);
         for (Binary extraction : extractions) {
             if (converted.add(extraction.span())) {
-                out.replace(extraction, asText(extraction));
+                out.replace(extraction, filled(template, extraction));
             }
         }
         return !extractions.isEmpty();
@@ -120,7 +129,11 @@ final class JsonTexts {
             if (text instanceof Expression value
                     && (isSelected
                             || !expressions.context.mayBeIndexed(node instanceof Expression whole ? whole : value))) {
-                convert(value);
+                boolean isOfJsonb = isSelected
+                        && value.bare() instanceof Binary extraction
+                        && isExtraction(extraction)
+                        && expressions.types.of(extraction.left()).equals(DataType.JSONB);
+                convert(value, isOfJsonb ? WITH_SPACES : AS_TEXT);
             }
         }
     }

@@ -35,6 +35,15 @@ final class NumberFunctions {
         }
     }
 
+    /** SQLite's gives 0 for fewer than two values. */
+    static void variance(Invocation call) throws SQLException {
+        call.keep();
+        String arguments = call.expressions()
+                .out
+                .sql(new Span(call.node().nameSpan().end(), call.node().span().end()));
+        call.replace("CASE WHEN count" + arguments + " > 1 THEN " + call.sql() + " END");
+    }
+
     static void mod(Invocation call) throws SQLException {
         call.keep();
         if (call.type().isNumber() && !call.mayBeIndexed()) {

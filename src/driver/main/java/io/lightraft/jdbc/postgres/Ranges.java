@@ -150,6 +150,13 @@ final class Ranges {
     private void guardResult(Call call) throws SQLException {
         String state = switch (call.function()) {
             case "SQRT", "POWER" -> "2201F";
+            case "POW" ->
+                call.arguments().stream()
+                                .limit(1)
+                                .allMatch(base -> base instanceof Literal ten
+                                        && ten.value().equals("10"))
+                        ? ""
+                        : "2201F"; // Hibernate scales so
             case "LN", "LOG", "LOG10" -> "2201E";
             case "EXP", "ASIN", "ACOS", "ACOSH" -> Invalid.OUT_OF_RANGE;
             default -> "";

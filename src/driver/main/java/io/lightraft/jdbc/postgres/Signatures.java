@@ -60,6 +60,7 @@ final class Signatures {
         row("ROUND", Types::ofRounded, NumberFunctions::round, NumberFunctions::sentRound);
         row("MOD", Types::ofRemainder, NumberFunctions::mod, NumberFunctions::sentMod);
         row("SQRT POWER EXP LN LOG LOG10 PI DEGREES RADIANS SIN COS TAN ASIN ACOS ATAN ATAN2", DataType.DOUBLE, KEPT);
+        row("COT SINH COSH TANH ASINH ACOSH ATANH", DataType.DOUBLE, KEPT);
         row("RANDOM", always(DataType.DOUBLE), NumberFunctions::random, call -> Sent.DECIMAL);
 
         // Aggregates and windows
@@ -70,11 +71,14 @@ final class Signatures {
         row("BOOL_AND EVERY", always(DataType.BOOLEAN), renamed("min"), ARGUMENT);
         row("STRING_AGG", DataType.TEXT, TextFunctions::stringAgg);
         row("ROW_NUMBER RANK DENSE_RANK", DataType.BIGINT, KEPT);
+        row("CUME_DIST PERCENT_RANK", DataType.DOUBLE, KEPT);
+        row("NTILE", DataType.INTEGER, KEPT);
+        row("VARIANCE", DataType.UNKNOWN, NumberFunctions::variance);
 
         // Texts
         row("LOWER", DataType.TEXT, renamed("unicode_lower"));
         row("UPPER", DataType.TEXT, renamed("unicode_upper"));
-        row("LENGTH", DataType.INTEGER, KEPT);
+        row("LENGTH OCTET_LENGTH", DataType.INTEGER, KEPT);
         row("CHAR_LENGTH CHARACTER_LENGTH", DataType.INTEGER, renamed("length"));
         row("TRIM REPLACE REVERSE", DataType.TEXT, KEPT);
         row("SUBSTR", DataType.TEXT, TextFunctions::substr);
@@ -99,6 +103,7 @@ final class Signatures {
         row("VERSION", DataType.TEXT, sql(0, "'PostgreSQL " + CompatibilityMode.POSTGRESQL_VERSION + " (Lightraft)'"));
         row("CONCAT CONCAT_WS", DataType.TEXT, TextFunctions::concat);
         row("FORMAT", DataType.UNKNOWN, TextFunctions::format);
+        row("REGEXP_SUBSTR", DataType.TEXT, TextFunctions::regexpSubstr);
         row("REGEXP_REPLACE", DataType.TEXT, TextFunctions::regexpReplace);
 
         // Dates and times
@@ -115,7 +120,7 @@ final class Signatures {
         row("MAKE_INTERVAL", DataType.INTERVAL, Intervals::make);
 
         // Arrays, JSON and rows
-        row("ARRAY", DataType.ARRAY, call -> call.replace("json_array(" + call.list() + ")"));
+        row("ARRAY", DataType.ARRAY, ArrayFunctions::construct);
         row("ARRAY_AGG", DataType.ARRAY, ArrayFunctions::aggregate);
         row("CARDINALITY", DataType.INTEGER, renamed("json_array_length"));
         row("JSON_ARRAY_LENGTH JSONB_ARRAY_LENGTH", DataType.INTEGER, JsonFunctions::arrayLength);

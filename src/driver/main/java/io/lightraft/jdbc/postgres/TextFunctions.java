@@ -116,6 +116,14 @@ final class TextFunctions {
         call.replace("substr(replace(" + call.sql() + ", ',' || char(64976), " + separator + "), 2)");
     }
 
+    static void regexpSubstr(Invocation call) throws SQLException {
+        if (call.count() != 2) {
+            throw call.refusal("Give it only a text and a pattern.");
+        }
+        call.keep();
+        RegularExpressions.translate(call.expressions(), call.node(), call.argument(1));
+    }
+
     /** Lightraft's function replaces all matches. To replace only the first, that match takes the rest of the text. */
     static void regexpReplace(Invocation call) throws SQLException {
         RegularExpressions.translate(call.expressions(), call.node(), call.argument(1));

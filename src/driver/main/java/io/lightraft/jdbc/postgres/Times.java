@@ -58,7 +58,9 @@ final class Times {
         } else if (right.type().is(Kind.INTEGER)
                 || (right.isParameter() && (isSum || right.type().is(Kind.UNKNOWN)))) {
             return Optional.of("date(" + left.operand() + ", (0 " + operator + " " + right.operand() + ") || ' days')");
-        } else if (!isSum && (right.type().is(Kind.DATE) || right.text().isPresent())) {
+        } else if (!isSum
+                && (right.type().is(Kind.DATE)
+                        || (right.type().is(Kind.UNKNOWN) && right.text().isPresent()))) {
             return Optional.of(
                     "CAST(julianday(" + left.operand() + ") - julianday(" + right.operand() + ") AS INTEGER)");
         }

@@ -5,7 +5,8 @@
  * goes through one {@link io.lightraft.jdbc.text.Pass}, for which {@code DataStatement} has this dialect's rules:
  *
  * <ol>
- *   <li>{@code Binding} parses it, and has its names and types.
+ *   <li>{@code Binding} parses it, and has its names and types. By those, {@code NameChecks}, {@code TypeChecks} and
+ *       {@code GroupingChecks} refuse what PostgreSQL refuses.
  *   <li>{@code ImplicitCasts} and the table of {@code Signatures} tell {@code SentValues} what each value will become.
  *   <li>From that, the pass plans the forms of columns, as it does for {@code types=declared}.
  *   <li>One walk prints those, and what {@code Expressions} and {@code Clauses} write.

@@ -156,8 +156,9 @@ class PostgresOptionTests {
 
         for (String sql : List.of(
                 "DELETE FROM public.log",
-                "UPDATE t SET doc = doc - 'old'",
-                "SELECT doc || '{}' FROM t",
+                "SELECT tags || '{}' FROM t",
+                "SELECT 'a' LIKE ALL (ARRAY['a', 'b'])",
+                "SELECT ARRAY[tags] FROM t",
                 "SELECT tags[1] FROM t",
                 "SELECT due * 2 FROM t",
                 "DELETE FROM t WHERE due < 'today'",
