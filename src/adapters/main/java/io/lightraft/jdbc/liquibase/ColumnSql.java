@@ -10,6 +10,7 @@ import liquibase.Scope;
 import liquibase.database.Database;
 import liquibase.datatype.DataTypeFactory;
 import liquibase.datatype.LiquibaseDataType;
+import liquibase.datatype.core.CurrencyType;
 import liquibase.datatype.core.DateTimeType;
 import liquibase.datatype.core.UUIDType;
 import liquibase.statement.DatabaseFunction;
@@ -36,6 +37,8 @@ final class ColumnSql {
             return "TIMESTAMP";
         } else if (type instanceof UUIDType) {
             return "UUID TEXT"; // the second word keeps SQLite from converting digits to a number
+        } else if (type instanceof CurrencyType && database instanceof LightraftDatabase own && own.isPostgresql()) {
+            return "DECIMAL"; // as for PostgreSQL. SQLite's REAL would have single precision
         }
         return withoutUndefinedProperty(type.toDatabaseDataType(database).toString());
     }

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import liquibase.database.Database;
 import liquibase.datatype.LiquibaseDataType;
+import liquibase.datatype.core.CurrencyType;
 import liquibase.datatype.core.DateTimeType;
 import liquibase.datatype.core.UUIDType;
 import liquibase.exception.UnexpectedLiquibaseException;
@@ -106,7 +107,7 @@ public final class CreateGenerator extends LightraftGenerator {
         if (type == null) {
             return;
         }
-        boolean hasOwnName = type instanceof DateTimeType || type instanceof UUIDType;
+        boolean hasOwnName = type instanceof DateTimeType || type instanceof UUIDType || type instanceof CurrencyType;
         boolean isUndefinedProperty = column.type().startsWith("${");
         if (hasOwnName || isUndefinedProperty) {
             column.setType(ColumnSql.type(type, database));

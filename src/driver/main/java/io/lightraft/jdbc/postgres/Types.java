@@ -298,7 +298,11 @@ final class Types {
 
     private DataType ofCast(Cast cast) throws SQLException {
         DataType target = DataType.of(cast.type());
-        if (cast.type().equalsIgnoreCase("interval")) {
+        if (dialect == Dialect.SQLITE && target.isSingle()) { // SQLite's REAL is a double
+            return isSqlites(cast) ? DataType.UNKNOWN : DataType.FLOAT;
+        } else if (dialect == Dialect.SQLITE && target.equals(DataType.INTEGER)) { // and its INTEGER a bigint
+            return DataType.WIDE_INTEGER;
+        } else if (cast.type().equalsIgnoreCase("interval")) {
             return DataType.INTERVAL;
         } else if (target.is(Kind.UNKNOWN)) {
             return dialect == Dialect.POSTGRESQL ? DataType.TEXT : target; // an enum, or else it is refused

@@ -513,6 +513,7 @@ class PostgresOptionTests {
                     {createSequence: {sequenceName: s, startValue: 7}},
                     {createTable: {tableName: t, columns: [{column: {name: id, type: bigint}},
                       {column: {name: made, type: timestamp, defaultValue: CURRENT_TIMESTAMP}},
+                      {column: {name: price, type: currency, defaultValueNumeric: 1234567.89}},
                       {column: {name: n, type: int, constraints: {unique: true}}}]}},
                     {addPrimaryKey: {tableName: t, columnNames: id}},
                     {addAutoIncrement: {tableName: t, columnName: id, columnDataType: bigint}},
@@ -530,6 +531,7 @@ class PostgresOptionTests {
                 "log.yaml", new DirectoryResourceAccessor(folder), new JdbcConnection(node.connect(OPTION)))) {
             liquibase.update("");
             assertThat(column("SELECT id || ':' || n FROM t ORDER BY id")).containsExactly("1:7", "2:7");
+            assertThat(column("SELECT DISTINCT price FROM t")).containsExactly("1234567.89");
 
             liquibase.dropAll();
         }

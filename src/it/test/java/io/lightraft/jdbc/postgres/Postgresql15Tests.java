@@ -60,6 +60,7 @@ class Postgresql15Tests {
     @Entity(name = "Visit")
     static class Visit {
         @Id
+        @GeneratedValue(strategy = GenerationType.IDENTITY)
         Long id;
 
         String name;
@@ -447,7 +448,7 @@ class Postgresql15Tests {
                 .setProperty("hibernate.hbm2ddl.auto", "create");
         LocalDateTime noon = LocalDateTime.of(2026, 3, 1, 12, 0);
         try (SessionFactory factory = configuration.buildSessionFactory()) {
-            db.update("INSERT INTO Visit(id, name, start) VALUES (1, 'Ann', ?)", noon);
+            db.update("INSERT INTO Visit(id, name, start) VALUES (5000000000, 'Ann', ?)", noon);
 
             Object[] row = factory.fromSession(session -> session.createSelectionQuery(
                             "select (start - :earlier) by minute, right(name, 2), var_pop(id) from Visit"
