@@ -79,11 +79,10 @@ final class DictionaryOrder {
             sides.addAll(side.bare() instanceof Row row ? row.items() : List.of(side));
         }
         for (Expression side : sides) {
-            if (!holdsFor(expressions.types.of(side))) {
-                continue;
-            } else if (!(node instanceof Binary binary) || sides.size() > 2) {
-                throw expressions.refusal(node, "Compare texts in a language's order one by one, with < or >.");
-            } else {
+            if (holdsFor(expressions.types.of(side))) {
+                if (!(node instanceof Binary binary) || sides.size() > 2) {
+                    throw expressions.refusal(node, "Compare texts in a language's order one by one, with < or >.");
+                }
                 String template = "(($1" + COLLATE + ", $2 COLLATE BINARY) " + binary.operator() + " ($2, $1))";
                 out.replace(
                         node,

@@ -71,7 +71,7 @@ final class JsonOperators {
                 });
     }
 
-    private String contains(Binary operation, Expression whole, Expression part) throws SQLException {
+    private String contains(Binary operation, Expression container, Expression part) throws SQLException {
         // A constant has no more levels than brackets.
         long depth = constant(part)
                 .map(text -> text.chars().filter(c -> c == '{' || c == '[').count())
@@ -79,7 +79,7 @@ final class JsonOperators {
         return sql(
                 operation,
                 JsonSql.contains((int) Math.min(depth, JsonSql.MAX_CONTAINED_DEPTH)),
-                json(operation, whole),
+                json(operation, container),
                 json(operation, part));
     }
 

@@ -74,7 +74,10 @@ final class Literals {
 
     /** Checks the value of a parameter that is stored in, compared with or cast to a type. */
     static void requireOfParameter(@Nullable Object value, DataType type) throws SQLException {
-        boolean isTime = value != null && DateTimes.isDateOrTime(value);
+        if (value == null) {
+            return;
+        }
+        boolean isTime = DateTimes.isDateOrTime(value);
         if (value instanceof String text) {
             requireForColumn(text, type.is(Kind.INTEGER) ? DataType.BIGINT : type);
         } else if ((value instanceof Number && (type.isTemporal() || type.is(Kind.UUID)))

@@ -26,7 +26,7 @@ public final class DecimalSql {
         return value.let(number -> stored(number, scale, number));
     }
 
-    /** @param otherwise the result for what is no number, or too large to have that many places */
+    /** Rounds a number, and gives {@code otherwise} for what is none, or too large to have that many places. */
     public static String stored(String number, int scale, String otherwise) {
         return ifBelow(
                 "1e" + (Decimals.DIGITS - scale), number, "round(" + units(number, scale) + ")/1e" + scale, otherwise);
