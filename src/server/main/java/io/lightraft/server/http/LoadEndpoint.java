@@ -44,7 +44,7 @@ final class LoadEndpoint implements ApiHandler.Endpoint {
      */
     static final String NOTES = "Lightraft-Notes";
 
-    private static final Parameter<Boolean> REPLACE = Parameter.flag("replace");
+    private static final Parameter<Boolean> REPLACE = Parameter.consent("replace");
     static final Parameters PARAMETERS =
             Parameters.of(REPLACE, TIMEOUT, REDIRECT).and(FORMAT);
 

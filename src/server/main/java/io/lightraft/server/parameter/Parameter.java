@@ -50,9 +50,15 @@ public final class Parameter<T> {
         this.reader = reader;
     }
 
-    /** Returns a boolean parameter. Its name alone means true. */
+    /** Returns a boolean parameter. Its name alone means true, also as {@code name=}, which clients in Go send. */
     public static Parameter<Boolean> flag(String name) {
         return new Parameter<>(name, Type.BOOLEAN, List.of(), "true or false", Parameter::readFlag);
+    }
+
+    /** Returns a flag that allows something destructive. Unlike others it can't be empty, as an unset variable is. */
+    public static Parameter<Boolean> consent(String name) {
+        return new Parameter<>(
+                name, Type.BOOLEAN, List.of(), "true or false", text -> text.isEmpty() ? null : readFlag(text));
     }
 
     private static @Nullable Boolean readFlag(String text) {

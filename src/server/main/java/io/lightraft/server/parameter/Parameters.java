@@ -65,7 +65,8 @@ public final class Parameters {
             int equals = pair.indexOf('=');
             Parameter<?> parameter = named(decode(equals < 0 ? pair : pair.substring(0, equals)));
             String encoded = equals < 0 ? "" : pair.substring(equals + 1);
-            Arguments.Given value = new Arguments.Given(encoded, parameter.read(decode(encoded)));
+            boolean isBareFlag = equals < 0 && parameter.type() == Parameter.Type.BOOLEAN;
+            Arguments.Given value = new Arguments.Given(encoded, parameter.read(isBareFlag ? "true" : decode(encoded)));
             boolean mayRepeat = parameter.type() == Parameter.Type.ARRAY || parameter.type() == Parameter.Type.OBJECT;
             if (given.put(parameter.name(), value) != null && !mayRepeat) {
                 throw new InvalidParameterException(parameter.name() + " is given twice. Give it once.");

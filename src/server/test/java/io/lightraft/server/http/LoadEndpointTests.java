@@ -94,7 +94,13 @@ class LoadEndpointTests extends HttpApiTestBase {
     }
 
     @ParameterizedTest
-    @CsvSource({"replace=false, 200", "replace=no, 400", "replace&dry-run, 400", "replace=false&replace, 400"})
+    @CsvSource({
+        "replace=false, 200",
+        "replace=no, 400",
+        "replace=, 400",
+        "replace&dry-run, 400",
+        "replace=false&replace, 400"
+    })
     void keepsTheTablesUnlessTheRequestPlainlyAsksToReplaceThem(String parameters, int status) throws IOException {
         execute("[\"CREATE TABLE kept(a)\"]");
 
