@@ -155,8 +155,8 @@ public final class StatementReader implements AutoCloseable {
         }
         boolean isComment = inCommand ? text[0] == '#' : scanner.isWithinLineComment();
         if (isComment && end > from && end < to && bytes[end] == '\n') {
-            throw new UnusableInputException("line 1 ends in CR and line 2 in LF, so line 2 may be part of the comment."
-                    + " It was not run. Give all lines the same ending.");
+            throw new UnusableInputException("line " + line + " ends in CR and the next in LF, so line " + (line + 1)
+                    + " may be part of the comment. It was not run. Give all lines the same ending.");
         }
     }
 
@@ -188,6 +188,10 @@ public final class StatementReader implements AutoCloseable {
                 scanner = new StatementScanner();
             } else if (newline) {
                 finish();
+                if (lineEnding == LineEnding.LF) {
+                    lineEnding =
+                            LineEnding.UNKNOWN; // a command such as .login may come before a script of another kind
+                }
             } else {
                 add(b);
             }

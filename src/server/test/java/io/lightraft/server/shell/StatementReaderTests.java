@@ -96,6 +96,13 @@ class StatementReaderTests {
     }
 
     @ParameterizedTest
+    @ValueSource(ints = {1, 2, 11, 1000})
+    void aScriptWithCrMayFollowACommandWithLf(int together) throws IOException {
+        assertThat(cut(".login ann secret\n-- a\rSELECT 1;\r-- b\rSELECT 2;\r\n.quit\n", together))
+                .contains("3 SELECT 1", "5 SELECT 2");
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"--", "#"})
     void aCommentWithOneCrBeforeItsLfIsRefused(String marker) {
         assertThatThrownBy(() -> cut(marker + " a\rDROP TABLE t;\nSELECT 1;\n", 1000))
