@@ -9,6 +9,7 @@ import io.lightraft.cli.remote.BackupDownload;
 import io.lightraft.cli.remote.ImportCommand;
 import io.lightraft.cli.remote.ImportReport;
 import io.lightraft.cli.remote.Transfers;
+import io.lightraft.common.PrivateFiles;
 import io.lightraft.jdbc.hrana.NodeResponse;
 import io.lightraft.load.imports.ImportOptions;
 import io.lightraft.server.format.OutputMode;
@@ -87,7 +88,8 @@ final class FileCommands {
         }
         Writer file = name.equals("off")
                 ? Writer.nullWriter()
-                : new BufferedWriter(new OutputStreamWriter(Files.newOutputStream(path(name)), StandardCharsets.UTF_8));
+                : new BufferedWriter(new OutputStreamWriter(
+                        Files.newOutputStream(PrivateFiles.ensure(path(name))), StandardCharsets.UTF_8));
         out.redirect(file, name, once ? ShellOutput.Lifetime.NEXT_RESULT : ShellOutput.Lifetime.UNTIL_CLOSED);
         boolean wantsByteOrderMark = names.size() < words.size();
         if (wantsByteOrderMark) {
