@@ -11,14 +11,14 @@ public final class MySqlEscapes {
 
     public static final String PROBLEM = "a text has the backslash escapes of MySQL, which SQLite would store as they"
             + " stand. Import from the running database: lightraft import jdbc:mariadb://HOST/DB --driver JAR."
-            + " If the backslashes are meant literally, put the table's name in double quotes";
+            + " If the backslashes are meant literally, remove the dump's comments and put the table's name in double quotes";
 
     /** The comments with which those programs and phpMyAdmin begin a dump. */
     private static final Pattern HEADER =
             Pattern.compile("(?im)^(-- (MySQL|MariaDB|phpMyAdmin SQL) dump|/\\*M?!\\d{5})");
 
     private static final Pattern INSERT =
-            Pattern.compile("(?i)(INSERT|REPLACE)(\\s++(DELAYED|IGNORE))*+\\s++INTO\\s++(?<name>[^\"])");
+            Pattern.compile("(?i)(INSERT|REPLACE)(\\s++(DELAYED|IGNORE))*+\\s++INTO\\s++(?<name>.)");
 
     private MySqlEscapes() {}
 

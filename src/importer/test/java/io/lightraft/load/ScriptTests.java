@@ -50,10 +50,10 @@ class ScriptTests {
     }
 
     @Test
-    void doubleQuotesAroundTheTableKeepBackslashesBelowAHeaderOfMySql() throws IOException {
-        String sql = "INSERT INTO \"t\" VALUES('C:\\new')";
+    void aDumpOfMySqlWithAnsiQuotesIsRefusedToo() throws IOException {
+        Script dump = script("-- MySQL dump\nINSERT INTO \"t\" VALUES('a\\nb')");
 
-        assertThat(script("-- MySQL dump\n" + sql).next()).isEqualTo(sql);
+        assertThatThrownBy(dump::next).hasMessageContaining("backslash escapes");
     }
 
     @Test

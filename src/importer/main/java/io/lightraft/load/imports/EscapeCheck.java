@@ -27,7 +27,7 @@ final class EscapeCheck {
     private final boolean mayBeForSpreadsheet;
 
     private @Nullable Field firstEscape;
-    private @Nullable Field firstUnquotedEscape;
+    private @Nullable Field firstSuspect;
     private @Nullable Field firstNull;
     private boolean hasEscapedNull;
     private boolean hasLiteralBackslash;
@@ -68,7 +68,9 @@ final class EscapeCheck {
         hasLiteralBackslash |= escapes == BackslashEscapes.IMPOSSIBLE;
         if (escapes == BackslashEscapes.POSSIBLE) {
             firstEscape = firstEscape == null ? field : firstEscape;
-            firstUnquotedEscape = firstUnquotedEscape == null && !isQuoted ? field : firstUnquotedEscape;
+            // Within quotes, CSV often has JSON or a path. But those have no backslash before a line break.
+            boolean isSuspect = !isQuoted || field.text.contains("\\\n");
+            firstSuspect = firstSuspect == null && isSuspect ? field : firstSuspect;
         }
     }
 
@@ -85,11 +87,8 @@ final class EscapeCheck {
         }
     }
 
-    /** Between commas or semicolons a backslash is ordinary text, unless the file has another habit of those programs. */
+    /** Within quotes a backslash is ordinary text, unless the file has another habit of those programs. */
     private @Nullable Field suspectedEscape() {
-        if (hasEscapedNull || dialect.quoting().loose()) {
-            return firstEscape;
-        }
-        return dialect.delimiter() == ',' || dialect.delimiter() == ';' ? null : firstUnquotedEscape;
+        return hasEscapedNull || dialect.quoting().loose() ? firstEscape : firstSuspect;
     }
 }

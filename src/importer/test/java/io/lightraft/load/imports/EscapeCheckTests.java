@@ -45,9 +45,20 @@ class EscapeCheckTests extends ImportTestBase {
         assertThat(rows("SELECT DISTINCT path FROM t")).isEqualTo("'C:\\new' / 'C:\\Users'");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"one\\ntwo", "C:\\\\dir", "\"one\\\ntwo\""})
+    void escapedTextBetweenCommasIsRefusedToo(String field) {
+        assertRefused("id,body\n1,plain\n2," + field + "\n", "line 3", "backslash escapes");
+    }
+
     @Test
-    void backslashesAndApostrophesAreOrdinaryTextInCsv() throws IOException {
-        imported("id,a,b\n1,C:\\new,'+49\n");
+    void anEscapedDelimiterIsRefused() {
+        assertRefused("id,a,b\n1,x\\,y\n", "line 2", "backslash escapes");
+    }
+
+    @Test
+    void quotedBackslashesAndApostrophesAreOrdinaryTextInCsv() throws IOException {
+        imported("id,a,b\n1,\"C:\\new\",'+49\n");
 
         assertThat(rows()).isEqualTo("1,'C:\\new',''+49'");
     }

@@ -105,8 +105,7 @@ final class CsvCells {
                 return true;
             }
         }
-        return text.equals(BackslashEscapes.NULL)
-                || (!separator.equals(",") && BackslashEscapes.in(text) == BackslashEscapes.POSSIBLE);
+        return text.equals(BackslashEscapes.NULL) || BackslashEscapes.in(text) == BackslashEscapes.POSSIBLE;
     }
 
     private static String inQuotes(String text) {
