@@ -16,6 +16,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -170,6 +171,9 @@ class ShellScriptTests {
                 "SELECT a FROM t");
         assertThat(run).isEqualTo(new Run(0, "screen\nü\n", ""));
         assertThat(files.resolve("once.csv")).content(UTF_8).isEqualTo("\uFEFFü\n");
+        for (Path file : List.of(files.resolve("once.csv"), dump)) {
+            assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        }
         assertThat(files.resolve("copy.db"))
                 .content(StandardCharsets.ISO_8859_1)
                 .startsWith("SQLite format 3");
