@@ -342,7 +342,6 @@ paths:
       operationId: previewImport
       x-role: write
       summary: The same as /db/import with dry-run.
-      description: An older node answers 404 here, whereas it would ignore dry-run and import the file.
       parameters: *importParameters
       requestBody:
         required: true
@@ -1355,9 +1354,9 @@ components:
                           count: { type: integer, format: int64 }
                           totalMillis: { type: integer, format: int64 }
                           waitingMillis:
-                            type: [integer, "null"]
+                            type: integer
                             format: int64
-                            description: The part of the total that it waited. Null from a node of an older release.
+                            description: The part of the total that it waited.
                           longestMillis: { type: integer, format: int64 }
                           lastMillis: { type: integer, format: int64, description: "When it last ran, in milliseconds since 1970." }
                           outcome: { type: string, enum: [done, failed, refused, unknown] }
@@ -1615,7 +1614,7 @@ components:
         diskBytes: { type: integer, format: int64 }
         diskFreeBytes: { type: integer, format: int64 }
         databaseBytes: { type: integer, format: int64, description: The database's file and its write-ahead log together. }
-        walBytes: { type: integer, format: int64, description: The write-ahead log alone. An older release leaves it out. }
+        walBytes: { type: integer, format: int64, description: The write-ahead log alone. }
         logBytes: { type: integer, format: int64 }
         certificateDaysLeft: { type: integer }
         unsavedSeconds: { type: number, description: The age of the oldest write that is not backed up yet. }

@@ -120,7 +120,7 @@ export default function cluster(root) {
         report.commit && row('Commit', report.commit.slice(0, 8), `Lightraft ${report.version}, SQLite ${report.sqlite}`),
         report.certificateDaysLeft != null && row('Certificate', `${plural(report.certificateDaysLeft, 'day')} left`)) : h('p.muted', null,
         node.fault ? 'Connected, but it does not report its status.'
-          : node.connected ? 'Connected, but it runs an older release that does not report its status.' : lastSeen(node.nodeId)),
+          : node.connected ? 'Connected, but it has not reported its status.' : lastSeen(node.nodeId)),
       h('div.foot', null,
         hasHttpPort(node) && h('a', { href: address(node.httpAddress), title: 'Open the console on this node' }, node.httpAddress),
         may('admin') && choices(node, state).length > 0

@@ -54,7 +54,7 @@ function merge(nodes) {
       ...known,
       count: known.count + one.count,
       totalMillis: known.totalMillis + one.totalMillis,
-      waitingMillis: (known.waitingMillis ?? 0) + (one.waitingMillis ?? 0),
+      waitingMillis: known.waitingMillis + one.waitingMillis,
       longestMillis: Math.max(known.longestMillis, one.longestMillis),
       lastMillis: Math.max(known.lastMillis, one.lastMillis),
       nodes: [...known.nodes, nodeId]
@@ -88,7 +88,7 @@ function rows(one) {
       : h('code', null, one.sql),
     one.together > 1 && h('small.muted', null, `and ${plural(one.together - 1, 'other')} in one request`),
     one.outcome !== 'done' && h('span.mark', null, ENDS[one.outcome])),
-    [count(one.count), duration(one.totalMillis / one.count), duration((one.waitingMillis ?? 0) / one.count),
+    [count(one.count), duration(one.totalMillis / one.count), duration(one.waitingMillis / one.count),
       duration(one.longestMillis), when(one.lastMillis), one.nodes.join(', ')]
       .map((value, i) => h('td.number', { 'data-name': COLUMNS[i] }, value))), below)
 }

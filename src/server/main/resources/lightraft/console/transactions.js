@@ -32,15 +32,14 @@ export default function transactions(root) {
   }
 
   function show(report) {
-    const { lockWaits, groups, rowLocks, lockCauses = [] } = report // an older leader lacks the last two
+    const { lockWaits, groups, rowLocks, lockCauses } = report
     note.textContent = `Transactions run on the leader, node ${report.leaderId}. Totals are since that node started.`
     fill(figures, [
       ['Open', count(report.open.length)],
       ['Waiting for the lock', count(report.waiting)],
       lockWaits.count ? ['Mean lock wait', duration(lockWaits.totalMillis / lockWaits.count), `recently up to ${duration(lockWaits.longestMillis)}`]
         : ['Mean lock wait', '–'],
-      rowLocks ? ['Waiting for rows', count(rowLocks.waiting), plural(rowLocks.deadlocks, 'deadlock', 'deadlocks')]
-        : ['Waiting for rows', '–'],
+      ['Waiting for rows', count(rowLocks.waiting), plural(rowLocks.deadlocks, 'deadlock', 'deadlocks')],
       ['Conflicts', count(report.conflicts.count)],
       groups.count ? ['Mean group commit size', (groups.transactions / groups.count).toFixed(1), `largest ${count(groups.largest)}`]
         : ['Mean group commit size', '–']

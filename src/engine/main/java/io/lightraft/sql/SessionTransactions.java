@@ -39,7 +39,7 @@ final class SessionTransactions {
     private static final String AGAIN = ". Retry it from BEGIN.";
     private static final String ROLLBACK_NOTE = " (the transaction was rolled back)";
 
-    /** The comment by which a client marks a nested BEGIN or write. Older releases ignore it. */
+    /** The comment by which a client marks a nested BEGIN or write. */
     static final String NESTED = "/* nested */";
 
     private static final String TOO_MANY_SAVEPOINTS =

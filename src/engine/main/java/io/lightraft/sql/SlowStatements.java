@@ -1,7 +1,5 @@
 package io.lightraft.sql;
 
-import static java.util.Objects.requireNonNull;
-
 import io.lightraft.sql.text.StatementShape;
 import io.lightraft.sql.text.WrittenSql;
 import java.util.ArrayList;
@@ -27,7 +25,7 @@ public final class SlowStatements {
      * @param sql the text without its constants
      * @param whole false if the text was cut short
      * @param together how many statements its last request had, itself included; the times cover all of them
-     * @param waitingMillis the part of the total that it spent waiting; null from a node of an older release
+     * @param waitingMillis the part of the total that it spent waiting
      * @param lastMillis when it was last slow, by this node's clock
      * @param outcome how it ended the last time
      * @param translated the shape that SQLite runs, for its plan; null if the driver has not changed the statement
@@ -38,7 +36,7 @@ public final class SlowStatements {
             int together,
             long count,
             long totalMillis,
-            @Nullable Long waitingMillis,
+            long waitingMillis,
             long longestMillis,
             long lastMillis,
             String outcome,
@@ -52,7 +50,7 @@ public final class SlowStatements {
                     together,
                     count + earlier.count,
                     totalMillis + earlier.totalMillis,
-                    requireNonNull(waitingMillis) + requireNonNull(earlier.waitingMillis),
+                    waitingMillis + earlier.waitingMillis,
                     Math.max(longestMillis, earlier.longestMillis),
                     lastMillis,
                     outcome,

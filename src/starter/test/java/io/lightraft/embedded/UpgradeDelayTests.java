@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The cluster has rules 9, and its leaders know rules 10. */
+/** The cluster has rules 10, and its leaders know rules 11. */
 class UpgradeDelayTests {
 
     private static final Duration WEEK = Duration.ofDays(7);
@@ -36,16 +36,16 @@ class UpgradeDelayTests {
     }
 
     private static Support byAll(long term, long previousTerm) {
-        return new Support(9, 10, true, term, previousTerm, true);
+        return new Support(10, 11, true, term, previousTerm, true);
     }
 
     @Test
     void restartsAndFailedElectionsDoNotProlongTheWait() {
         assertThat(allowsOnDay(0, byAll(3, 2))).isFalse();
-        assertThat(allowsOnDay(2, new Support(9, 10, /* isComplete= */ false, 4, 3, true)))
+        assertThat(allowsOnDay(2, new Support(10, 11, /* isComplete= */ false, 4, 3, true)))
                 .isFalse();
         assertThat(allowsOnDay(6, byAll(9, 4))).isFalse();
-        assertThat(week.endOfWait(10)).contains(START.plus(WEEK));
+        assertThat(week.endOfWait(11)).contains(START.plus(WEEK));
 
         assertThat(allowsOnDay(8, byAll(10, 9))).isTrue();
     }
@@ -63,8 +63,8 @@ class UpgradeDelayTests {
     @Test
     void theWaitBeginsAgainAfterOneFollowerWasRolledBack() {
         allowsOnDay(0, byAll(3, 2));
-        allowsOnDay(1, new Support(9, 9, true, 3, 2, true));
-        assertThat(week.endOfWait(10)).isEmpty();
+        allowsOnDay(1, new Support(10, 10, true, 3, 2, true));
+        assertThat(week.endOfWait(11)).isEmpty();
 
         assertThat(allowsOnDay(8, byAll(3, 2))).isFalse();
         assertThat(allowsOnDay(16, byAll(3, 2))).isTrue();
@@ -72,19 +72,19 @@ class UpgradeDelayTests {
 
     @Test
     void theWaitDoesNotBeginWhileAMemberHasNotReported() {
-        allowsOnDay(0, new Support(9, 10, /* isComplete= */ false, 3, 2, true));
+        allowsOnDay(0, new Support(10, 11, /* isComplete= */ false, 3, 2, true));
 
-        assertThat(week.endOfWait(10)).isEmpty();
+        assertThat(week.endOfWait(11)).isEmpty();
     }
 
     @Test
     void aLeaderThatLacksEntriesDecidesNothing() {
         allowsOnDay(0, byAll(3, 2));
 
-        assertThat(allowsOnDay(8, new Support(9, 10, true, 5, 4, /* isCaughtUp= */ false)))
+        assertThat(allowsOnDay(8, new Support(10, 11, true, 5, 4, /* isCaughtUp= */ false)))
                 .isFalse();
 
-        assertThat(week.endOfWait(10)).contains(START.plus(WEEK));
+        assertThat(week.endOfWait(11)).contains(START.plus(WEEK));
     }
 
     @Test

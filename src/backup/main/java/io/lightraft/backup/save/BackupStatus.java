@@ -47,7 +47,7 @@ public record BackupStatus(
      */
     static BackupStatus silent(String to, @Nullable BackupStatus before, Duration silence) {
         String failure = "no backup status from a leader for " + silence.toSeconds()
-                + " s: there is no leader, it has no backup configured, or it runs an older release";
+                + " s: there is no leader, or it has no backup configured";
         return new BackupStatus(
                 to,
                 before == null ? null : before.savedBy(),

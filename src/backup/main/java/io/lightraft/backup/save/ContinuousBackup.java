@@ -60,7 +60,7 @@ public final class ContinuousBackup implements AutoCloseable {
      *
      * @param keptIndex the node must keep the log entries after this index
      * @param copy the order for that node
-     * @param copying the order for whichever node; earlier releases don't send it
+     * @param copying the order for whichever node
      */
     private record LeaderReport(
             long keptIndex,

@@ -194,8 +194,7 @@ public final class ImportCommand extends FileCommand {
      */
     public static JsonNode send(Transfers node, Path file, Map<String, String> options, PrintStream progress)
             throws IOException {
-        StringBuilder url = new StringBuilder(options.containsKey(DRY_RUN) ? "/db/preview-import" : "/db/import");
-        url.append("?progress");
+        StringBuilder url = new StringBuilder("/db/import?progress");
         options.forEach((name, value) -> url.append(parameter(name, value)));
         if (file.toString().equals(STANDARD_INPUT)) {
             return ImportUpload.send(node, url.toString(), StandardStreams.input(), Transfers.UNKNOWN_LENGTH, progress);

@@ -33,7 +33,7 @@ public final class Contention {
         this.peers = peers;
     }
 
-    /** Assumes that somebody waits if the leader can't say, as one of an older release can't. */
+    /** Assumes that somebody waits if the leader can't say. */
     public boolean isAwaited(String client) {
         NodeId leader = replicator.leadership().leaderId();
         if (leader == null || leader.equals(self)) {

@@ -317,7 +317,7 @@ class JdbcLeaderMoveTests {
     }
 
     @Test
-    void staysIfTheLeaderRunsAnOlderRelease() throws Exception {
+    void staysIfAProxyHidesWhoLeads() throws Exception {
         leader.rewritesRequests = request -> request.replace("Lightraft-Client", "Ignored");
         Connection connection = connect(follower, leader);
 

@@ -78,7 +78,7 @@ public record ClusterState(
                     report);
         }
 
-        /** Whether the node is running. A node of an older release works, but sends no report. */
+        /** Whether the node is running. One that is connected may not have sent a report. */
         boolean isPresent() {
             return report != null || connected || fault != null;
         }

@@ -22,7 +22,7 @@ final class ClientStreams implements AutoCloseable {
 
     /**
      * After a baton, this first ends the stream's transaction, which has only read. So the driver needs no round trip
-     * for such a COMMIT. It is part of the baton, which every proxy and every older node passes on.
+     * for such a COMMIT. It is part of the baton, which every proxy passes on.
      */
     static final String AFTER_COMMIT = ".committed";
 

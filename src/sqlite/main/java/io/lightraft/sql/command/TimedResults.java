@@ -22,7 +22,7 @@ public final class TimedResults extends AbstractList<StatementResult> implements
         this.nanos = nanos;
     }
 
-    /** Returns how long each statement ran. Empty if nobody has measured that, as an older release doesn't. */
+    /** Returns how long each statement ran. Empty if nobody has measured that. */
     public static long[] nanosOf(List<StatementResult> results) {
         return results instanceof TimedResults timed ? timed.nanos : NOT_TIMED;
     }

@@ -31,7 +31,7 @@ public final class NodeFunctions {
             "lower_quartile", "use percentile(x, 25)",
             "upper_quartile", "use percentile(x, 75)");
 
-    /** Functions that describe the SQLite build of a node. Nodes of the previous release allow them in writes. */
+    /** Functions that describe the SQLite build of a node. Old entries may call them. */
     private static final List<String> OF_THE_RELEASE =
             List.of("sqlite_source_id", "fts5_source_id", "sqlite_compileoption_get", "sqlite_compileoption_used");
 

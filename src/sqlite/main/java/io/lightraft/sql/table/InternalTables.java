@@ -60,7 +60,7 @@ public final class InternalTables {
               max_value_bytes INTEGER NOT NULL,
               foreign_keys INTEGER NOT NULL) STRICT""";
     private static final List<String> CREATE_OTHERS = List.of(
-            // Always empty. Nodes of the previous release use it to set last_insert_rowid().
+            // Always empty, but part of the format.
             "CREATE TABLE _lightraft_rowid(id INTEGER PRIMARY KEY) STRICT",
             // Entries that an operator has told every node to skip. They are applied as if they were empty.
             "CREATE TABLE _lightraft_skips(entry_index INTEGER PRIMARY KEY) STRICT",

@@ -77,7 +77,7 @@ public record SqlText(
 
     private static final String SECRETS = RESERVED_PREFIX + "_registry";
 
-    /** The comment after a statement's first word by which a client limits its waits. Older releases ignore it. */
+    /** The comment after a statement's first word by which a client limits its waits. */
     private static final Pattern LOCK_TIMEOUT = Pattern.compile("/\\*lock_timeout (\\d{1,10})\\*/");
 
     private static final String PRAGMA = "pragma_";
