@@ -113,10 +113,10 @@ final class TouchedRows implements AutoCloseable {
 
     /** Raises a table's counter above the keys of uncommitted rows, so that its sequence doesn't give them again. */
     void passAbsentRowids(String table) throws SQLException, CaptureRefusedException {
-        long highest = context.highestAbsentRowid().applyAsLong(table);
-        if (highest > Long.MIN_VALUE) {
+        long taken = context.highestAbsentRowid().applyAsLong(table);
+        if (taken > Long.MIN_VALUE) {
             saveSequences();
-            writer.execute("UPDATE main.sqlite_sequence SET seq = ?1 WHERE name = ?2 AND seq < ?1", highest, table);
+            writer.execute("UPDATE main.sqlite_sequence SET seq = ?1 WHERE name = ?2 AND seq < ?1", taken, table);
         }
     }
 
