@@ -179,7 +179,7 @@ class TableDropsTests {
     @Test
     void sayWhenTheirTransactionEnds() throws IOException {
         Set<String> ends = new HashSet<>();
-        for (int bytes = 10; bytes < 190; bytes += 15) {
+        for (int bytes = 10; bytes < 380; bytes += 30) {
             close();
             TransactionLimits limits = new TransactionLimits(60_000, 5_000, 3_600_000, 300_000, bytes);
             node = new SingleNode(directory.resolve("limit " + bytes), 2, ClusterLimits.DEFAULT, limits);
