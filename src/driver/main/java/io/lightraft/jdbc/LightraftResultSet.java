@@ -1,6 +1,5 @@
 package io.lightraft.jdbc;
 
-import io.lightraft.jdbc.value.Decimals;
 import io.lightraft.jdbc.base.NavigableResultSet;
 import io.lightraft.jdbc.base.SelfWrapper;
 import io.lightraft.jdbc.base.Unsupported;
@@ -9,6 +8,7 @@ import io.lightraft.jdbc.metadata.ColumnsMetaData;
 import io.lightraft.jdbc.value.CommonType;
 import io.lightraft.jdbc.value.Conversions;
 import io.lightraft.jdbc.value.DateTimes;
+import io.lightraft.jdbc.value.Decimals;
 import io.lightraft.jdbc.value.DeclaredType;
 import io.lightraft.jdbc.value.MemoryBlob;
 import io.lightraft.jdbc.value.MemoryClob;

@@ -4,11 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lightraft.node.api.ReplicaException;
-import io.lightraft.sql.Session;
 import io.lightraft.sql.api.WriteOptions;
 import io.lightraft.sql.apply.PlainSqlite;
-import io.lightraft.sql.command.Rules;
-import io.lightraft.sql.connection.ClusterLimits;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;

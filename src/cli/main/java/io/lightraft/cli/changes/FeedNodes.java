@@ -1,6 +1,7 @@
 package io.lightraft.cli.changes;
 
 import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
+
 import io.lightraft.cli.remote.NodeClient;
 import io.lightraft.cli.remote.NodeFinder;
 import io.lightraft.cli.remote.Transfers;

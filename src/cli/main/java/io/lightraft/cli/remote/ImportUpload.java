@@ -1,6 +1,7 @@
 package io.lightraft.cli.remote;
 
 import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
+
 import io.lightraft.cli.command.ProgressLine;
 import io.lightraft.jdbc.hrana.ErrorCause;
 import io.lightraft.jdbc.hrana.NodeResponse;

@@ -166,7 +166,11 @@ public record DeclaredType(String name, int precision, int scale) {
     }
 
     public boolean isDecimal() {
-        return name.equals("DECIMAL") || name.equals("NUMERIC") || name.equals("DEC") || name.equals("NUMBER") || name.equals(COMPUTED_DECIMAL.name);
+        return name.equals("DECIMAL")
+                || name.equals("NUMERIC")
+                || name.equals("DEC")
+                || name.equals("NUMBER")
+                || name.equals(COMPUTED_DECIMAL.name);
     }
 
     /** Whether it is a decimal with a fixed number of places. {@code DECIMAL(10)} has none, and {@code DECIMAL} any. */

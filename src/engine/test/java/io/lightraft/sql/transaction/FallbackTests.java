@@ -2,7 +2,6 @@ package io.lightraft.sql.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.text.TextCache;
 import io.lightraft.sql.transaction.report.FallbackCause;
 import io.lightraft.sql.transaction.report.FallbackCounts;

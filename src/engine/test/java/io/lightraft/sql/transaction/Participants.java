@@ -1,6 +1,5 @@
 package io.lightraft.sql.transaction;
 
-import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.transaction.Script.Mode;
 import java.util.Collections;
 import java.util.List;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.sql.Session;
 import io.lightraft.sql.api.WriteOptions;
-import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.text.SqlTexts;

@@ -7,7 +7,6 @@ import io.lightraft.node.api.LeaseMode;
 import io.lightraft.sql.Session;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
-import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.transaction.report.TransactionReport;
 import io.lightraft.sql.transaction.report.TransactionReport.Transaction;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package io.lightraft.sql.transaction;
 
-import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.transaction.Subject.Definition;
 import io.lightraft.sql.transaction.Subject.Sql;
 import java.util.ArrayList;

@@ -6,7 +6,6 @@ import io.lightraft.Seeds;
 import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.sql.apply.PlainSqlite;
 import io.lightraft.sql.apply.SqliteStateMachine;
-import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.transaction.Interleaving.Observed;
 import java.nio.file.Path;
@@ -61,8 +60,7 @@ class SerializabilityTests {
         Workload workload = new Workload(random);
         List<String> schema = workload.schema();
         Path plainFile = directory.resolve(seed + "-plain.sqlite");
-        try (ScriptedLeader leader = new ScriptedLeader(
-                        directory.resolve(seed + ".sqlite"));
+        try (ScriptedLeader leader = new ScriptedLeader(directory.resolve(seed + ".sqlite"));
                 PlainSession plain = new PlainSession(plainFile)) {
             leader.create(schema.toArray(String[]::new));
             schema.forEach(plain::ask);

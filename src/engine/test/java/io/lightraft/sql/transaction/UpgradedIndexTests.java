@@ -1,15 +1,12 @@
 package io.lightraft.sql.transaction;
 
-import java.util.List;
-import io.lightraft.sql.apply.Log;
-import io.lightraft.sql.apply.SqliteStateMachine;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.sql.apply.Log;
+import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.Command;
-import io.lightraft.sql.command.CommandCodec;
-import io.lightraft.sql.command.Rules;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
