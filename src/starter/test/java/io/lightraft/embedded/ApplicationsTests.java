@@ -142,7 +142,7 @@ class ApplicationsTests {
 
                     assertThat(db.queryForMap("SELECT count(*), max(id) FROM tag WHERE name LIKE ?", "j%"))
                             .containsEntry("count", 1L)
-                            .containsEntry("max", 2);
+                            .containsEntry("max", 2L);
                 });
     }
 
