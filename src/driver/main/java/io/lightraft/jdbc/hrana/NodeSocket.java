@@ -160,8 +160,9 @@ final class NodeSocket implements Closeable {
     NodeResponse askReady(Deadline deadline) throws IOException {
         NodeResponse answer = get("/readyz", deadline);
         if (answer.isOk() && !Features.areAmong(answer.header("Lightraft-Features"))) {
-            throw new IOException(node + " runs a release that is too old for this driver, or is not Lightraft."
-                    + " Upgrade the cluster first. A proxy must pass on the header Lightraft-Features");
+            throw new IOException(
+                    node + " runs a release that is too old for this driver, or is not Lightraft."
+                            + " Upgrade the cluster first. A proxy must pass on the headers Lightraft-Client and Lightraft-Features");
         }
         return answer;
     }

@@ -330,15 +330,12 @@ class JdbcLeaderMoveTests {
     }
 
     @Test
-    void offersTheMoveOnlyToTheDriver() throws Exception {
+    void refusesAProxyThatDropsItsHeader() {
+        follower.rewritesRequests = request -> request.replace("Lightraft-Client", "Ignored");
 
-        follower.rewritesRequests =
-                request -> request.replace("Lightraft-Client", "Ignored").replace("Upgrade", "Ignored");
-        Connection connection = connect(follower, leader);
-
-        runTransactions(connection, MANY);
-
-        assertThat(leader.connectionsWithQueries()).isZero();
+        assertThatThrownBy(() -> runTransactions(connect(follower), 1))
+                .isInstanceOf(SQLException.class)
+                .hasMessageContaining("Lightraft-Client");
     }
 
     private NodeProxy proxy(IntSupplier port) throws IOException {

@@ -47,8 +47,9 @@ record ReadyEndpoints(Supplier<ReplicaStatus> status, SqlEngine engine) {
         ReplicaStatus now = status.get();
         if (request.getHeader("Lightraft-Client") != null) {
             helpDriverChoose(now, response);
+            // Without the driver's header no reply would have the transaction's state, so the driver must not connect.
+            response.setHeader(DriverFeatures.HEADER, DriverFeatures.ALL);
         }
-        response.setHeader(DriverFeatures.HEADER, DriverFeatures.ALL);
         if (now.failure() != null || query.isOn(NO_LEADER)) {
             tellWhetherItWorks(now, response);
         } else if (now.leaderId() == null) {
