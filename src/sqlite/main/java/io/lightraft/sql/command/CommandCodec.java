@@ -335,6 +335,9 @@ public final class CommandCodec {
         } else if (moment.seed() instanceof Seed.Weak weak) {
             out.writeLong(moment.clockMillis());
             out.writeLong(weak.bits());
+        } else {
+            throw new IllegalStateException(
+                    "unsupported seed type: " + moment.seed().getClass());
         }
     }
 

@@ -72,6 +72,9 @@ public final class DeterministicFunctions implements AutoCloseable {
             long start = seed.bits() + statementNumber * SplitMix64.GAMMA;
             // Before version 4 of the rules, one statement's second number was the next statement's first.
             random = new SplitMix64(rules.separatesRandomNumbers() ? SplitMix64.mix(start) : start);
+        } else {
+            throw new IllegalStateException(
+                    "unsupported seed type: " + moment.seed().getClass());
         }
     }
 
