@@ -66,7 +66,7 @@ final class Casts {
                     : JsonSql.converted(JsonSql.CANONICAL, value.fragment()).sql();
         } else if (to.isSingle() && !from.isSingle() && !value.isNull()) {
             return single(value);
-        } else if (to.is(Kind.TEXT) && value.text().isPresent()) {
+        } else if (to.is(Kind.TEXT) && !differs && value.text().isPresent()) {
             return fitted(value.text().get(), to).map(Casts::quoted).orElse(value.sql());
         } else if (to.isPadded() && from.is(Kind.TEXT) && !from.isPadded()) {
             return "rtrim(" + value.sql() + ", ' ')";
