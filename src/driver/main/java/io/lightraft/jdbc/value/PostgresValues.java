@@ -1,6 +1,7 @@
 package io.lightraft.jdbc.value;
 
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.util.HexFormat;
@@ -43,8 +44,21 @@ public final class PostgresValues {
         return type.isBoolean() && mayBeBoolean(value);
     }
 
+    /** PostgreSQL shows no number that lies exactly between two doubles, although 8e23 reads back as one of them. */
+    private static BigDecimal digitsOf(double real) {
+        BigDecimal exact = new BigDecimal(real);
+        BigDecimal gap = new BigDecimal(Math.ulp(real));
+        for (int digits = Decimals.DIGITS; ; digits++) {
+            BigDecimal rounded = exact.round(new MathContext(digits));
+            BigDecimal error = rounded.subtract(exact).abs();
+            if (rounded.doubleValue() == real && error.add(error).compareTo(gap) < 0) {
+                return rounded.stripTrailingZeros();
+            }
+        }
+    }
+
     private static String floatText(double real) {
-        BigDecimal number = Decimals.shortest(real);
+        BigDecimal number = digitsOf(real);
         int exponent = number.precision() - number.scale() - 1;
         if (exponent >= MIN_PLAIN_EXPONENT && exponent <= MAX_PLAIN_EXPONENT) {
             return number.toPlainString();
