@@ -40,7 +40,13 @@ final class CatalogTypes implements Types.Columns {
         if (view.isPresent() && stored.index() < view.get().row.size()) {
             Typed selected = view.get().types.typed(view.get().row.get(stored.index()));
             if (column.type().mayBeComputed() || selected.isCertain()) {
-                known.put(column, selected);
+                // The text of a view does not keep a cast to bigint, so a guessed integer may have been widened.
+                boolean mayBeWider = !selected.isCertain()
+                        && selected.type().is(Kind.INTEGER)
+                        && selected.type().bits() < Long.SIZE;
+                known.put(
+                        column,
+                        mayBeWider ? Typed.of(DataType.WIDE_INTEGER).guessedIf(/* isOnlyGuessed= */ true) : selected);
             }
         }
         return typeOf(column);
