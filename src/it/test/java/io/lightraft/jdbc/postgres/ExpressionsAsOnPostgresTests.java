@@ -412,15 +412,12 @@ class ExpressionsAsOnPostgresTests {
             createTables(new NestedStatements(1, /* hasFurtherForms= */ false), creator);
             now.setAutoCommit(false);
             int accepted = 0;
-            // That release gave 0.10 as 0.1.
-            Reader withoutScale = (result, column) ->
-                    result.getObject(column) instanceof BigDecimal number ? shown(number) : result.getString(column);
             List<String> lines = Files.readAllLines(Path.of("src/it/test/resources/postgres/released.sql"));
             for (String sql : lines) {
                 Generated statement = new Generated(sql, sql.contains("?") ? List.of("2026-3-2") : List.of());
-                if (answer(before, statement, withoutScale) instanceof Rows expected) {
+                if (answer(before, statement, ExpressionsAsOnPostgresTests::valueOf) instanceof Rows expected) {
                     accepted++;
-                    Answer actual = answer(now, statement, withoutScale);
+                    Answer actual = answer(now, statement, ExpressionsAsOnPostgresTests::valueOf);
                     boolean failsAsOnPostgres = properties.equals(OPTION)
                             && actual instanceof Failure failure
                             && failure.state().matches("42703|42803|42804|42883");
@@ -434,6 +431,15 @@ class ExpressionsAsOnPostgresTests {
             assertThat(accepted).isGreaterThan(lines.size() / 2);
         }
         softly.assertAll();
+    }
+
+    /** The last release spelled numbers and booleans differently in {@code getString}. */
+    private static String valueOf(ResultSet result, int column) throws SQLException {
+        Object value = result.getObject(column);
+        if (value instanceof BigDecimal number) {
+            return shown(number);
+        }
+        return value instanceof Number || value instanceof Boolean ? value.toString() : result.getString(column);
     }
 
     private static void createTables(NestedStatements statements, Connection... connections) throws SQLException {
