@@ -108,7 +108,9 @@ class TransactionsAsOnPostgresTests {
             StringBuilder log = new StringBuilder("-Dseeds=" + seed);
             boolean isAborted = false;
             for (int i = 0; i < STEPS; i++) {
-                String sql = text(random);
+                String drawn = text(random);
+                // An error makes PostgreSQL forget READ ONLY, which its manual says a chain keeps.
+                String sql = isAborted && drawn.equals("ROLLBACK AND CHAIN") ? "ROLLBACK" : drawn;
                 long values = random.nextLong();
                 log.append('\n').append(sql);
                 if (isAborted && sql.matches("(COMMIT|END).*")) { // PostgreSQL rolls back without an error
