@@ -29,6 +29,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -169,7 +170,15 @@ class GeneratedFeedTests {
         return command instanceof Command.Load
                 || sql.indexOf(" TABLE ") >= 0
                 || schema.stream()
-                        .anyMatch(table -> table.matches(".*(random|NOT NULL.* g AS \\(.{5}\\)( STORED)? UNIQUE).*"));
+                        .anyMatch(table -> table.matches(".*(random|NOT NULL.* g AS \\(.{5}\\)( STORED)? UNIQUE).*"))
+                || FeedWorkload.TABLES.stream().anyMatch(this::indexComputesWithDefault);
+    }
+
+    /** Only storing a default gives it the column's type, so such an index's conflicts are not known beforehand. */
+    private boolean indexComputesWithDefault(String table) {
+        String definition = "CREATE TABLE \"?" + table + ".* a NOT NULL DEFAULT .*";
+        String index = "CREATE UNIQUE INDEX .* ON \"?" + table + ".*(lower\\(a\\)|WHERE a ).*";
+        return Stream.of(definition, index).allMatch(pattern -> schema.stream().anyMatch(sql -> sql.matches(pattern)));
     }
 
     /** Applies a change to the copy, and returns its key. */
