@@ -21,6 +21,7 @@ final class ArgumentTypes {
         /** Hibernate's dialect edits the texts of dates and times. */
         STORED_TEXT,
         INTEGER,
+        POSITION_OR_PATTERN,
         NUMBER,
         AMOUNT,
         BOOLEAN,
@@ -34,6 +35,7 @@ final class ArgumentTypes {
                 case STRING -> type.is(Kind.TEXT, Kind.BYTES);
                 case STORED_TEXT -> type.is(Kind.TEXT, Kind.BYTES) || type.isTemporal();
                 case INTEGER -> type.is(Kind.INTEGER);
+                case POSITION_OR_PATTERN -> type.is(Kind.INTEGER, Kind.TEXT);
                 case NUMBER -> type.isNumber();
                 case AMOUNT -> type.isNumber() || type.is(Kind.INTERVAL);
                 case BOOLEAN -> type.is(Kind.BOOLEAN);
@@ -61,7 +63,7 @@ final class ArgumentTypes {
         row("RTRIM", Takes.STORED_TEXT, Takes.STRING);
         row("REPLACE", Takes.STORED_TEXT, Takes.TEXT, Takes.TEXT);
         row("SUBSTR", Takes.STORED_TEXT, Takes.INTEGER, Takes.INTEGER);
-        row("SUBSTRING", Takes.STRING);
+        row("SUBSTRING", Takes.STRING, Takes.POSITION_OR_PATTERN, Takes.POSITION_OR_PATTERN);
         row("LEFT RIGHT REPEAT LPAD RPAD", Takes.TEXT, Takes.INTEGER, Takes.TEXT);
         row("SPLIT_PART", Takes.TEXT, Takes.TEXT, Takes.INTEGER);
         row("REGEXP_REPLACE REGEXP_SUBSTR", Takes.TEXT, Takes.TEXT);

@@ -7,6 +7,7 @@ import io.lightraft.jdbc.syntax.Expression.Binary;
 import io.lightraft.jdbc.syntax.Expression.Call;
 import io.lightraft.jdbc.syntax.Expression.Case;
 import io.lightraft.jdbc.syntax.Expression.Cast;
+import io.lightraft.jdbc.syntax.Expression.Collate;
 import io.lightraft.jdbc.syntax.Expression.Like;
 import io.lightraft.jdbc.syntax.Expression.Literal;
 import io.lightraft.jdbc.syntax.Expression.Parameter;
@@ -63,8 +64,12 @@ final class TypeChecks {
         for (Expression condition : conditionsOf(node)) {
             requireCondition(condition);
         }
-        if (node instanceof Unary sign && "+-~".contains(sign.operator())) {
+        if (node instanceof Unary sign && "+-".contains(sign.operator())) {
             requireOperands(sign, type -> type.isNumber() || type.is(Kind.INTERVAL));
+        } else if (node instanceof Unary complement && complement.operator().equals("~")) {
+            requireOperands(complement, type -> type.is(Kind.INTEGER));
+        } else if (node instanceof Collate collate && collate.value().isPresent()) {
+            requireCollatable(collate.value().get());
         } else if (node instanceof Like like && like.operator().endsWith("LIKE")) {
             requireOperands(like, type -> type.is(Kind.TEXT, Kind.BYTES));
         } else if (node instanceof Case choice) {
@@ -112,6 +117,15 @@ final class TypeChecks {
             throw Invalid.statement(
                     Invalid.TYPE_MISMATCH,
                     "The condition " + tree.source(condition) + " is no boolean. Compare it with a value.");
+        }
+    }
+
+    private void requireCollatable(Expression value) throws SQLException {
+        if (isNoText(value)) {
+            throw Invalid.statement(
+                    Invalid.TYPE_MISMATCH,
+                    "The type " + types.of(value).name() + " of " + Refusal.shortened(tree.source(value))
+                            + " has no collation. Remove COLLATE.");
         }
     }
 
