@@ -189,6 +189,9 @@ public final class NestedStatements {
                 .filter(form -> !form.matches(".*(length|substr)\\(.*"))
                 .toList();
         String value = HOLE.matcher(oneOf(forms)).replaceAll(hole -> "x." + oneOf(NAMES));
+        if (value.contains("||") && value.matches(".*x\\.(due|at)\\b.*")) { // and joins them
+            return nextMistyped();
+        }
         String other = oneOf(NAMES);
         String sql = switch (random.nextInt(7)) {
             case 0 -> "UPDATE a x SET " + other + " = " + value;
