@@ -157,10 +157,7 @@ final class ArrayFunctions {
     static String literal(String text, DataType element, Casts casts) throws SQLException {
         StringJoiner array = new StringJoiner(", ", "json_array(", ")");
         for (Optional<String> value : elementsOf(text)) {
-            array.add(
-                    value.isEmpty()
-                            ? "NULL"
-                            : casts.convert(new Value(SqlNames.literal(value.get()), DataType.UNKNOWN), element));
+            array.add(value.isEmpty() ? "NULL" : casts.convert(Value.ofText(value.get()), element));
         }
         return array.toString();
     }
@@ -175,7 +172,8 @@ final class ArrayFunctions {
     }
 
     private static String json(String text, DataType type, Casts casts) throws SQLException {
-        Value value = new Value(casts.convert(new Value(SqlNames.literal(text), DataType.UNKNOWN), type), type);
+        Value given = Value.ofText(text);
+        Value value = new Value(casts.conversion(given, type).of(given.fragment()), type);
         if (type.isNumber()) {
             return new BigDecimal(text.strip()).toString();
         } else if (type.is(Kind.BOOLEAN)) {

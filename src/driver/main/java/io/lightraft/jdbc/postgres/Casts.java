@@ -1,7 +1,10 @@
 package io.lightraft.jdbc.postgres;
 
+import static io.lightraft.jdbc.postgres.Coercion.computed;
+
 import io.lightraft.jdbc.keys.RebuildScript;
 import io.lightraft.jdbc.postgres.DataType.Kind;
+import io.lightraft.jdbc.syntax.Expression.Literal;
 import io.lightraft.jdbc.syntax.Fragment;
 import io.lightraft.jdbc.syntax.Fragment.Traits;
 import io.lightraft.jdbc.text.DecimalSql;
@@ -50,8 +53,18 @@ final class Casts {
         return dateTimes.zone().normalized().equals(ZoneOffset.UTC);
     }
 
-    /** Converts a value for a column. It stays as it is if the column's affinity or {@code types=declared} will do. */
+    /** Returns the SQL of an {@link #assignment}. */
     String assign(Value value, DataType to) throws SQLException {
+        return assignment(value, to).of(value.fragment()).sql();
+    }
+
+    /** Returns the SQL of a {@link #conversion}. */
+    String convert(Value value, DataType to) throws SQLException {
+        return conversion(value, to).of(value.fragment()).sql();
+    }
+
+    /** Converts a value for a column. It stays as it is if the column's affinity or {@code types=declared} will do. */
+    Coercion assignment(Operand value, DataType to) throws SQLException {
         DataType from = value.type();
         boolean differs = switch (to.kind()) {
             case BOOLEAN, BYTES, ARRAY -> value.text().isPresent();
@@ -62,20 +75,19 @@ final class Casts {
         };
         if (to.equals(DataType.JSONB) && !value.isNull() && !value.isParameter()) {
             return value.text().isPresent()
-                    ? convert(value, to)
-                    : JsonSql.converted(JsonSql.CANONICAL, value.fragment()).sql();
+                    ? conversion(value, to)
+                    : new Coercion.Computed(json -> JsonSql.converted(JsonSql.CANONICAL, json));
         } else if (to.isSingle() && !from.isSingle() && !value.isNull()) {
             return single(value);
         } else if (to.is(Kind.TEXT) && !differs && value.text().isPresent()) {
-            return fitted(value.text().get(), to).map(Casts::quoted).orElse(value.sql());
+            return fitted(value.text().get(), to).map(Coercion::text).orElse(Coercion.UNCHANGED);
         } else if (to.isPadded() && from.is(Kind.TEXT) && !from.isPadded()) {
-            return "rtrim(" + value.sql() + ", ' ')";
+            return computed(value, text -> "rtrim(" + text.sql() + ", ' ')");
+        } else if (differs && to.is(Kind.INTEGER)) {
+            // A cast would turn what is too large for the column's CHECK into the largest integer.
+            return computed(value, Casts::rounded);
         }
-        if (differs && to.is(Kind.INTEGER)) {
-            return rounded(
-                    value); // a cast would turn what is too large for the column's CHECK into the largest integer
-        }
-        return differs ? convert(value, to) : value.sql();
+        return differs ? conversion(value, to) : Coercion.UNCHANGED;
     }
 
     /** Returns a text without the trailing spaces that a type doesn't keep, if it has any. */
@@ -91,15 +103,24 @@ final class Casts {
     }
 
     /** Rounds a value to single precision. NaN and infinity stay texts. */
-    private static String single(Value value) throws SQLException {
-        String constant = value.text().orElse(value.sql()).strip();
-        if (isNumber(constant)) {
-            Literals.requireRange(constant, DataType.REAL);
-            return "(" + (double) Float.parseFloat(constant) + ")";
+    private static Coercion single(Operand value) throws SQLException {
+        Optional<String> number = number(value);
+        if (number.isPresent()) {
+            Literals.requireRange(number.get(), DataType.REAL);
+            return Coercion.replacedBy("(" + (double) Float.parseFloat(number.get()) + ")");
         }
         return value.text().isPresent() || value.isParameter()
-                ? value.sql()
-                : toSingle(value.fragment()).sql();
+                ? Coercion.UNCHANGED
+                : new Coercion.Computed(Casts::toSingle);
+    }
+
+    /** Returns the number that a literal is or spells. */
+    private static Optional<String> number(Operand value) {
+        return value.text()
+                .or(() -> value.literal(Literal.Kind.INTEGER))
+                .or(() -> value.literal(Literal.Kind.DECIMAL))
+                .map(String::strip)
+                .filter(Casts::isNumber);
     }
 
     /** Veltkamp's splitting: a product with 2^29 + 1 pushes the last 29 bits of a double out of it. */
@@ -109,47 +130,44 @@ final class Casts {
                 : value.in("($1 * 536870913.0 - ($1 * 536870913.0 - $1))");
     }
 
-    /** Unlike a conversion for a column, a cast cuts a text that is too long. */
+    /** Returns the SQL of a {@link #casting}. */
     String cast(Value value, DataType to) throws SQLException {
-        String converted = convert(value, to);
-        int length = to.is(Kind.TEXT) ? to.size().precision() : 0;
-        return length == 0 ? converted : "substr(" + converted + ", 1, " + length + ")";
+        return casting(value, to).of(value.fragment()).sql();
     }
 
-    String convert(Value value, DataType to) throws SQLException {
-        if (to.isSingle() && !value.type().isSingle() && !value.isNull()) {
-            boolean isConstant = isNumber(value.text().orElse(value.sql()));
-            return single(
-                    isConstant
-                            ? value
-                            : new Value(
-                                    new Fragment(
-                                            convert(value, DataType.DOUBLE),
-                                            value.fragment().traits()),
-                                    DataType.DOUBLE));
-        }
+    /** Unlike a conversion for a column, a cast cuts a text that is too long. */
+    Coercion casting(Operand value, DataType to) throws SQLException {
+        Coercion conversion = conversion(value, to);
+        int length = to.is(Kind.TEXT) ? to.size().precision() : 0;
+        return length == 0
+                ? conversion
+                : conversion.then(text -> text.map(sql -> "substr(" + sql + ", 1, " + length + ")"));
+    }
+
+    Coercion conversion(Operand value, DataType to) throws SQLException {
         Optional<String> text = value.text();
         DataType from = value.type();
-        if (text.isPresent() && !(from.isTemporal() && to.is(Kind.TEXT, Kind.TIME))) {
+        if (to.isSingle() && !from.isSingle() && !value.isNull()) {
+            Coercion toDouble = number(value).isPresent() ? Coercion.UNCHANGED : conversion(value, DataType.DOUBLE);
+            return toDouble.equals(Coercion.UNCHANGED) ? single(value) : toDouble.then(Casts::toSingle);
+        } else if (text.isPresent() && !(from.isTemporal() && to.is(Kind.TEXT, Kind.TIME))) {
             return constant(text.get(), to);
         } else if (value.isNull() || (from.kind() == to.kind() && !to.is(Kind.DECIMAL))) {
-            return value.sql();
+            return Coercion.UNCHANGED;
         } else if (value.isParameter() && to.is(Kind.TIME, Kind.TIMESTAMP, Kind.UUID, Kind.ARRAY)) {
-            return value.sql(); // see castValue
-        }
-        boolean isText = from.is(Kind.TEXT, Kind.JSON, Kind.UNKNOWN);
-        if (to.is(Kind.TEXT)) {
-            return toText(value);
-        } else if (isText) {
-            return parse(value, to);
+            return Coercion.UNCHANGED; // see castValue
+        } else if (to.is(Kind.TEXT)) {
+            return computed(value, Casts::toText);
+        } else if (from.is(Kind.TEXT, Kind.JSON, Kind.UNKNOWN)) {
+            return to.is(Kind.JSON) ? Coercion.UNCHANGED : computed(value, given -> parse(given, to));
         } else if (to.isNumber() && (from.isNumber() || from.is(Kind.BOOLEAN))) {
-            return toNumber(value, to);
+            return computed(value, number -> toNumber(number, to));
         } else if (to.is(Kind.BOOLEAN) && from.is(Kind.INTEGER)) {
-            return "(" + value.operand() + " <> 0)";
+            return computed(value, number -> "(" + number.operand() + " <> 0)");
         } else if (from.is(Kind.TIMESTAMP) && to.isTemporal()) {
-            return "substr(" + value.operand() + (to.is(Kind.DATE) ? ", 1, 10)" : ", 12)");
+            return computed(value, moment -> "substr(" + moment.operand() + (to.is(Kind.DATE) ? ", 1, 10)" : ", 12)"));
         } else if (from.is(Kind.DATE) && to.is(Kind.TIMESTAMP)) {
-            return "(" + value.operand() + " || " + quoted(MIDNIGHT) + ")";
+            return computed(value, day -> "(" + day.operand() + " || " + quoted(MIDNIGHT) + ")");
         }
         throw unsupported(value, to);
     }
@@ -174,9 +192,9 @@ final class Casts {
         };
     }
 
-    private static Refusal unsupported(Value value, DataType to) {
+    private static Refusal unsupported(Operand value, DataType to) {
         return new Refusal(
-                value.sql() + " as " + to.declared(),
+                "A cast of " + value.type().name() + " to " + to.declared(),
                 "Compute the value with SQLite's functions, or in the application.");
     }
 
@@ -249,9 +267,7 @@ final class Casts {
 
     /** Returns SQL that reads a text as a type, and fails the statement if a row has another text. */
     private String parse(Value value, DataType to) throws SQLException {
-        if (to.is(Kind.JSON)) {
-            return value.sql();
-        } else if (!to.isNumber() && !to.isTemporal() && !to.is(Kind.BOOLEAN, Kind.UUID)) {
+        if (!to.isNumber() && !to.isTemporal() && !to.is(Kind.BOOLEAN, Kind.UUID)) {
             throw unsupported(value, to);
         }
         Optional<ZoneOffset> zone = fixedOffset().filter(offset -> to.hasZone());
@@ -328,33 +344,32 @@ final class Casts {
         return (type.is(Kind.TIME) ? dateTimes.timeForm(text) : DateTimes.dateForm(text)).isPresent();
     }
 
-    private String constant(String text, DataType to) throws SQLException {
-        Optional<String> converted = switch (to.kind()) {
-            case BOOLEAN ->
-                TRUE.matcher(text).matches()
-                        ? Optional.of("TRUE")
-                        : matching(text, FALSE.pattern()).map(no -> "FALSE");
-            case INTEGER -> matching(text, INTEGER_TEXT).map(number -> "(" + number + ")");
+    private Coercion constant(String text, DataType to) throws SQLException {
+        Optional<Coercion> converted = switch (to.kind()) {
+            case BOOLEAN -> isTruth(text) ? Optional.of(truth(text)) : Optional.empty();
+            case INTEGER -> matching(text, INTEGER_TEXT).map(number -> Coercion.replacedBy("(" + number + ")"));
             case DECIMAL, FLOAT ->
-                text.matches(NUMBER_TEXT)
-                        ? Optional.of(toNumber(new Value(text, DataType.NUMERIC), to))
+                isNumber(text)
+                        ? Optional.of(Coercion.replacedBy(toNumber(new Value(text, DataType.NUMERIC), to)))
                         : Optional.empty();
-            case DATE -> DateTimes.dateForm(text).map(Casts::quoted);
-            case TIME -> dateTimes.timeForm(text).map(Casts::quoted);
-            case TIMESTAMP -> dateTimes.timestampForm(text).map(Casts::quoted);
-            case UUID -> UuidForm.parse(text).map(Casts::quoted);
-            case BYTES -> bytes(text);
-            case JSON -> Optional.of(quoted(json(text, to)));
+            case DATE -> DateTimes.dateForm(text).map(Coercion::text);
+            case TIME -> dateTimes.timeForm(text).map(Coercion::text);
+            case TIMESTAMP -> dateTimes.timestampForm(text).map(Coercion::text);
+            case UUID -> UuidForm.parse(text).map(Coercion::text);
+            case BYTES -> bytes(text).map(Coercion::replacedBy);
+            case JSON -> Optional.of(Coercion.text(json(text, to)));
             case ARRAY ->
-                text.equals("{}")
-                        ? Optional.of("'[]'")
-                        : matching(text, "(?s)\\[.*]\\s*").map(Casts::quoted);
-            default -> Optional.of(quoted(text));
+                matching(text.equals("{}") ? "[]" : text, "(?s)\\[.*]\\s*").map(Coercion::text);
+            default -> Optional.of(Coercion.text(text));
         };
         return converted.orElseThrow(() -> new Refusal(
                 quoted(text),
                 "It is not a value of the type " + to.declared()
                         + ". Write dates and times as in ISO 8601, and arrays as JSON."));
+    }
+
+    private static Coercion truth(String text) {
+        return new Coercion.Constant(Literal.Kind.BOOLEAN, TRUE.matcher(text).matches() ? "TRUE" : "FALSE");
     }
 
     /** Fails for a text that is no JSON. */

@@ -7,7 +7,7 @@ import io.lightraft.jdbc.syntax.Expression.Call;
 import io.lightraft.jdbc.syntax.Names;
 import io.lightraft.jdbc.syntax.Rewriter;
 import io.lightraft.jdbc.syntax.SyntaxTree;
-import io.lightraft.jdbc.text.Sent;
+import io.lightraft.jdbc.text.Term;
 import java.sql.SQLException;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -49,23 +49,14 @@ final class Clocks {
         return out.sql();
     }
 
-    static Sent sentTimezone(Invocation call) throws SQLException {
-        return sentInUtc(call.expressions(), call.node(), call.argument(1));
-    }
-
-    static Sent sentInUtc(Expressions expressions, Expression whole, Expression moment) throws SQLException {
-        return expressions.sent.ofCast(
-                whole, moment, DataType.TIMESTAMP, value -> expressions.casts.convert(value, DataType.TIMESTAMP));
-    }
-
-    static void timezone(Invocation call) throws SQLException {
-        inUtc(call.expressions(), call.node(), call.argument(1), call.argument(0));
+    static Term timezone(Invocation call) throws SQLException {
+        return inUtc(call.expressions(), call.node(), call.argument(1), call.argument(0));
     }
 
     /** Timestamps are stored without a zone, so only UTC can be known, and only while they are stored in UTC. */
-    static void inUtc(Expressions expressions, Expression whole, Expression moment, Expression zone)
+    static Term inUtc(Expressions expressions, Expression whole, Expression moment, Expression zone)
             throws SQLException {
-        if (expressions.value(zone).text().filter("UTC"::equalsIgnoreCase).isEmpty()) {
+        if (expressions.operand(zone).text().filter("UTC"::equalsIgnoreCase).isEmpty()) {
             throw expressions.refusal(
                     whole,
                     "SQL knows only the zone 'UTC', written into the statement. For another, pass the bounds as instants, or convert the result in the application.");
@@ -74,10 +65,9 @@ final class Clocks {
         if (!isClock && !expressions.casts.storesUtc()) {
             throw expressions.refusal(whole, "Timestamps are stored in the URL's zone. Add its offset as an interval.");
         }
-        expressions.out.replace(
-                whole,
-                isClock
-                        ? Times.now(expressions.types.of(moment), ZoneOffset.UTC)
-                        : expressions.casts.convert(expressions.value(moment), DataType.TIMESTAMP));
+        Coercion coercion = isClock
+                ? Coercion.replacedBy(Times.now(expressions.types.of(moment), ZoneOffset.UTC))
+                : expressions.casts.conversion(expressions.operand(moment), DataType.TIMESTAMP);
+        return expressions.coerced(whole, moment, DataType.TIMESTAMP, coercion);
     }
 }

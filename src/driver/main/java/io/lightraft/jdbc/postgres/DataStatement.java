@@ -12,7 +12,6 @@ import io.lightraft.jdbc.syntax.Expression.Literal;
 import io.lightraft.jdbc.syntax.Expression.Parameter;
 import io.lightraft.jdbc.syntax.Expression.Row;
 import io.lightraft.jdbc.syntax.Expression.Star;
-import io.lightraft.jdbc.syntax.Fragment;
 import io.lightraft.jdbc.syntax.Names;
 import io.lightraft.jdbc.syntax.Rewriter;
 import io.lightraft.jdbc.syntax.Span;
@@ -33,9 +32,10 @@ import io.lightraft.jdbc.text.IndexedExpressions;
 import io.lightraft.jdbc.text.ParameterKind;
 import io.lightraft.jdbc.text.Pass;
 import io.lightraft.jdbc.text.QueryColumns;
-import io.lightraft.jdbc.text.Sent;
 import io.lightraft.jdbc.text.SqlNames;
 import io.lightraft.jdbc.text.TableColumn;
+import io.lightraft.jdbc.text.Term;
+import io.lightraft.jdbc.text.Terms;
 import io.lightraft.jdbc.text.Writes;
 import io.lightraft.jdbc.value.DateTimes;
 import java.sql.SQLException;
@@ -119,7 +119,7 @@ final class DataStatement implements DialectRules, Expressions.Context {
         columns = binding.columns();
         types = binding.types();
         casts = new Casts(settings.dateTimes);
-        indexed = new IndexedExpressions(catalog, DialectRules.NONE);
+        indexed = new IndexedExpressions(catalog, new Terms());
         expressions = new Expressions(tree, names, types, this, casts);
         out = expressions.out;
         clauses = new Clauses(binding, out);
@@ -189,8 +189,7 @@ final class DataStatement implements DialectRules, Expressions.Context {
                 noteParameters(choice.results());
             } else if (node instanceof Item item
                     && datesAmongTimestamps.contains(item.value().span())) {
-                expressions.sent.cast(
-                        item.value(), DataType.TIMESTAMP, date -> casts.convert(date, DataType.TIMESTAMP));
+                expressions.implicit.assign(item.value(), DataType.TIMESTAMP);
             }
             TableColumn column = storedValues.get(node);
             List<TableColumn> row = storedQueries.get(node);
@@ -200,27 +199,7 @@ final class DataStatement implements DialectRules, Expressions.Context {
                 assignRows((Query) node, row);
             }
         }
-        return new Pass(tree, names, out, this);
-    }
-
-    @Override
-    public Sent sent(Expression value) {
-        return expressions.sent.of(value);
-    }
-
-    @Override
-    public boolean castsColumn(Query query, int column) {
-        return expressions.sent.castsColumn(query, column);
-    }
-
-    @Override
-    public boolean givesForm(Expression stored) {
-        return expressions.decimals.isStored(stored);
-    }
-
-    @Override
-    public boolean keepsFraction(Binary operation) throws SQLException {
-        return expressions.keepsFraction(operation);
+        return new Pass(tree, names, expressions.terms, out, this);
     }
 
     @Override
@@ -232,12 +211,9 @@ final class DataStatement implements DialectRules, Expressions.Context {
     }
 
     @Override
-    public void cast(Syntax node) throws SQLException {
-        expressions.sent.print(node);
-        if (node instanceof Query query) {
-            clauses.endBeforeUpsert(query);
-            errors.guardRows(query);
-        }
+    public void enclose(Query query) throws SQLException {
+        clauses.endBeforeUpsert(query);
+        errors.guardRows(query);
     }
 
     /** A node's operands have no SQL of their own once it is replaced, so what changes them comes first. */
@@ -407,18 +383,17 @@ final class DataStatement implements DialectRules, Expressions.Context {
         if (type.is(Kind.JSON) && expressions.jsonb.isCanonical(value)) {
             return;
         } else if (expressions.decimals.noteStored(value, type)) {
-            expressions.sent.replace(
-                    value, expressions.sent.of(value), given -> expressions.decimals.stored(value, given.fragment()));
+            expressions.terms.store(value, sql -> expressions.decimals.stored(value, sql));
         } else if (!element.is(Kind.UNKNOWN)
                 && value instanceof Literal array
                 && array.value().startsWith("{")) {
-            expressions.sent.cast(value, type, given -> ArrayFunctions.literal(array.value(), element, casts));
+            expressions.implicit.cast(
+                    value, type, Coercion.replacedBy(ArrayFunctions.literal(array.value(), element, casts)));
         } else if (type.is(Kind.INTEGER) && mayHaveFraction(value)) {
-            expressions.sent.cast(
-                    value, type, given -> casts.assign(new Value(given.fragment(), DataType.NUMERIC), type));
+            expressions.implicit.cast(value, type, casts.assignment(Operand.of(DataType.NUMERIC), type));
         } else if (!(value instanceof Parameter)
                 || !settings.parameterTypes.types().isEmpty()) {
-            expressions.sent.cast(value, type, given -> casts.assign(given, type));
+            expressions.implicit.assign(value, type);
         }
     }
 
@@ -468,15 +443,14 @@ final class DataStatement implements DialectRules, Expressions.Context {
             if (ownValues(selected, query).isEmpty()) {
                 expressions.checks.assign(types.typed(selected), target, columns.typeOf(target));
             }
-            Conversion cast = value -> Fragment.plain(casts.assign(new Value(value, from), to));
-            Fragment column = Fragment.plain(SqlNames.quote(selected.name()));
+            Coercion cast = casts.assignment(Operand.of(from), to);
             conversions.add(
-                    cast.of(column).equals(column) ? DecimalRules.ofStoredColumn(types.typed(selected), to) : cast);
+                    cast.equals(Coercion.UNCHANGED) ? DecimalRules.ofStoredColumn(types.typed(selected), to) : cast);
             if (to.is(Kind.INTEGER)) {
                 noteParametersOf(query);
             }
         }
-        expressions.sent.castColumns(query, conversions);
+        expressions.terms.castColumns(query, conversions);
     }
 
     /** SQLite would add to the year. */
@@ -499,15 +473,15 @@ final class DataStatement implements DialectRules, Expressions.Context {
         if (!isInserted && Sequences.ofDefault(value).isPresent()) {
             throw new Refusal(tree.source(keyword), "Set " + column.name() + " to a value from nextval().");
         }
-        Sent outcome = SyntaxTree.parseDefinition(value, Dialect.SQLITE).stream()
+        Term term = SyntaxTree.parseDefinition(value, Dialect.SQLITE).stream()
                 .flatMap(definition -> definition.root().children().stream())
                 .filter(Literal.class::isInstance)
                 .map(Literal.class::cast)
-                .map(constant -> SentValues.inParentheses(
-                        keyword, new Literal(keyword.span(), constant.kind(), constant.value())))
+                .<Term>map(constant -> new Term.Grouped(
+                        new Term.Constant(new Literal(keyword.span(), constant.kind(), constant.value()), value)))
                 .findFirst()
-                .orElse(Sent.UNTYPED);
-        expressions.sent.replace(keyword, outcome, given -> "(" + value + ")");
+                .orElse(new Term.Computed(Term.UNTYPED, () -> out.replace(keyword, "(" + value + ")")));
+        expressions.terms.cast(keyword, term);
     }
 
     @Override

@@ -225,18 +225,13 @@ final class DecimalRules {
         return stored.containsKey(value);
     }
 
-    boolean isStored(Expression value) {
-        return stored.containsKey(value);
-    }
-
     /** Returns the SQL of a value for which {@link #noteStored} is true. */
-    String stored(Expression value, Fragment sql) throws SQLException {
+    Fragment stored(Expression value, Fragment sql) throws SQLException {
         return stored(
-                        sql,
-                        types.typed(value),
-                        Objects.requireNonNull(stored.get(value)),
-                        Optional.ofNullable(lossless.get(value)))
-                .sql();
+                sql,
+                types.typed(value),
+                Objects.requireNonNull(stored.get(value)),
+                Optional.ofNullable(lossless.get(value)));
     }
 
     /** Returns the conversion for a column of a query whose rows are stored. */

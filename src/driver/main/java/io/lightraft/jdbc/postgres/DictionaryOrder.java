@@ -49,7 +49,7 @@ final class DictionaryOrder {
                     isOfLanguage ? "CONSTRAINT " + SqlNames.quote(Declaration.DICTIONARY) + " COLLATE BINARY" : "";
             out.replace(
                     collate,
-                    collate.value().isPresent() ? out.sql(collate.value().get()) : mark);
+                    collate.value().isPresent() ? out.fragment(collate.value().get()) : Fragment.plain(mark));
         }
     }
 

@@ -3,7 +3,6 @@ package io.lightraft.jdbc.postgres;
 import static io.lightraft.jdbc.text.SqlNames.quote;
 
 import io.lightraft.jdbc.postgres.DataType.Kind;
-import io.lightraft.jdbc.postgres.Types.Typed;
 import io.lightraft.jdbc.syntax.Dialect;
 import io.lightraft.jdbc.syntax.Expression;
 import io.lightraft.jdbc.syntax.Expression.Between;
@@ -35,8 +34,11 @@ import io.lightraft.jdbc.syntax.SyntaxTree;
 import io.lightraft.jdbc.text.Comparison;
 import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.text.Declaration;
-import io.lightraft.jdbc.text.Sent;
+import io.lightraft.jdbc.text.Printer;
+import io.lightraft.jdbc.text.Term;
+import io.lightraft.jdbc.text.Terms;
 import io.lightraft.jdbc.value.Decimals;
+import io.lightraft.jdbc.value.DeclaredType;
 import java.sql.SQLException;
 import java.time.ZoneOffset;
 import java.util.HashSet;
@@ -136,7 +138,7 @@ final class Expressions {
     /** Whether it is a piece of a table or index. It gets no forms of columns, so its comparisons and divisions are converted here. */
     final boolean isDefinition;
 
-    final SentValues sent;
+    final Terms terms = new Terms();
     final ImplicitCasts implicit;
     final Intervals intervals;
     final ArrayFunctions arrays;
@@ -157,7 +159,7 @@ final class Expressions {
         this.casts = casts;
         isDefinition = tree.root() instanceof Definition;
         out = new Rewriter(tree, names);
-        sent = new SentValues(this);
+
         implicit = new ImplicitCasts(this);
         intervals = new Intervals(this);
         arrays = new ArrayFunctions(this);
@@ -197,10 +199,7 @@ final class Expressions {
         for (Syntax node : tree.nodes()) {
             bind(node);
         }
-        for (Syntax node : tree.nodes()) {
-            rewrite(node);
-            sent.print(node);
-        }
+        new Printer(tree, terms, out).print(this::rewrite);
         List<Syntax> parts = tree.root().children();
         if (context.isUnique()
                 && parts.size() == 1
@@ -210,12 +209,14 @@ final class Expressions {
         }
         boolean isValue =
                 parts.size() == 1 && parts.get(0).span().equals(tree.root().span());
-        return new Value(
-                out.sql(tree.root()),
-                isValue && parts.get(0) instanceof Expression value ? types.of(value) : DataType.UNKNOWN);
+        if (!isValue || !(parts.get(0) instanceof Expression value)) {
+            return new Value(out.sql(tree.root()), DataType.UNKNOWN);
+        }
+        Fragment sql = out.fragment(value);
+        return new Value(new Fragment(sql.sql(), Fragment.Traits.PINNED, sql.constant()), types.of(value));
     }
 
-    /** Finds what a node becomes, and the implicit casts of its operands. Call it for all nodes before any is rewritten. */
+    /** Makes the term of a node, and the implicit casts of its operands. Call it for all nodes before any is rewritten. */
     void bind(Syntax node) throws SQLException {
         if (node instanceof Binary search && ArrayFunctions.isSearch(search)) {
             arrays.bind(search);
@@ -229,14 +230,20 @@ final class Expressions {
             implicit.unify(choice, choice.results());
         } else if (node instanceof Call call) {
             implicit.unify(call, call.choices());
-            sent.put(call, Signatures.of(call).outcome().of(new Invocation(call, this)));
+            terms.put(call, call(new Invocation(call, this)));
         } else if (node instanceof Cast cast) {
-            sent.put(cast, sentCast(cast));
+            terms.put(cast, cast(cast));
         } else if (node instanceof Binary operation && operation.isArithmetic()) {
-            sent.put(operation, sentArithmetic(operation));
+            terms.put(operation, arithmetic(operation));
         } else if (node instanceof Binary shift && shift.operator().equals("AT TIME ZONE")) {
-            sent.put(shift, Clocks.sentInUtc(this, shift, shift.left()));
+            terms.put(shift, Clocks.inUtc(this, shift, shift.left(), shift.right()));
         }
+    }
+
+    private Term call(Invocation call) throws SQLException {
+        return intervals.areArgumentsOf(call.node())
+                ? call.computed(Term.UNTYPED, intervals::ofSeconds)
+                : Signatures.of(call.node()).rule().of(call);
     }
 
     /** Returns the values that a node compares, or none. */
@@ -246,13 +253,17 @@ final class Expressions {
                 .orElse(node instanceof In in ? List.of(in.value()) : List.of());
     }
 
-    /** Rewrites a node. Call it for each, from the inside out. */
+    /** Prints a node. Call it for each, from the inside out. */
     void rewrite(Syntax node) throws SQLException {
-        if (arrays.isSearchedList(node) || DictionaryOrder.compare(this, node)) {
-            intervals.requireTaken(node);
-            return;
-        } else if (node instanceof Reference reference
-                && !reference.name().qualifier().isEmpty()) {
+        if (!arrays.isSearchedList(node) && !DictionaryOrder.compare(this, node) && !terms.print(node, out)) {
+            respell(node);
+        }
+        intervals.requireTaken(node);
+    }
+
+    /** For the nodes that stay what they are, and so have no term of their own. */
+    private void respell(Syntax node) throws SQLException {
+        if (node instanceof Reference reference && !reference.name().qualifier().isEmpty()) {
             dropSchema(
                     reference,
                     reference.name().qualifier(),
@@ -288,16 +299,10 @@ final class Expressions {
                         .noneMatch(term -> term.item().span().equals(item.span()))) {
             decimals.prepareResult(item);
             jsonb.prepareResult(item);
-        } else if (node instanceof Cast cast) {
-            cast(cast);
-        } else if (node instanceof Call call && intervals.areArgumentsOf(call)) {
-            intervals.ofSeconds(new Invocation(call, this));
-        } else if (node instanceof Call call) {
-            Signatures.of(call).translation().write(new Invocation(call, this));
+
         } else if (node instanceof Collate collate) {
             DictionaryOrder.translate(collate, out);
         }
-        intervals.requireTaken(node);
     }
 
     private boolean isUnknown(Reference name) throws SQLException {
@@ -308,6 +313,24 @@ final class Expressions {
         return new Refusal(tree.source(node), advice);
     }
 
+    /** Returns an operand for a rule that makes a term. */
+    Operand operand(Expression value) throws SQLException {
+        return new Operand.Bound(types.of(value), terms.constant(value));
+    }
+
+    /** Returns the term of an expression that gives its operand a type. Both are the same for an implicit cast. */
+    Term coerced(Expression whole, Expression operand, DataType to, Coercion coercion) {
+        if (coercion instanceof Coercion.Constant constant) {
+            return new Term.Constant(constant.at(whole.span()), constant.sql());
+        } else if (coercion instanceof Coercion.Computed) {
+            return new Term.Computed(
+                    to.is(Kind.DECIMAL) ? Term.DECIMAL : Term.UNTYPED,
+                    () -> out.replace(whole, coercion.of(out.fragment(operand))));
+        }
+        return operand.isAtomic() ? new Term.Operand(operand) : new Term.Grouped(new Term.Operand(operand));
+    }
+
+    /** Returns an operand that has been printed. */
     Value value(Expression value) throws SQLException {
         return new Value(out.fragment(value), types.of(value));
     }
@@ -362,16 +385,14 @@ final class Expressions {
         String operator = operation.operator();
         if (jsonb.takes(operation)) {
             jsonb.translate(operation);
-        } else if (operation.isArithmetic()) {
-            arithmetic(operation);
+
         } else if (ArrayFunctions.isSearch(operation)) {
             arrays.search(operation);
         } else if (operation.isComparison()) {
             compare(operation, List.of(operation.left(), operation.right()), operator);
         } else if (operator.equals("||")) {
             concatenate(operation);
-        } else if (operator.equals("AT TIME ZONE")) {
-            Clocks.inUtc(this, operation, operation.left(), operation.right());
+
         } else if (operator.contains("~")) {
             match(operation);
         }
@@ -507,66 +528,44 @@ final class Expressions {
                 : Optional.empty();
     }
 
-    private Sent sentArithmetic(Binary operation) throws SQLException {
-        DataType type = types.of(operation);
-        if (type.is(Kind.DATE)) {
-            return Sent.DATE;
-        } else if (type.is(Kind.INTERVAL, Kind.JSON)
-                || type.isTemporal()
-                || types.of(operation.left()).isTemporal()) {
-            return Sent.UNTYPED;
-        }
-        return isDecimalRemainder(operation) ? sentRemainder(operation) : new Sent.As(operation);
-    }
-
-    private boolean isDecimalRemainder(Binary operation) throws SQLException {
-        return operation.operator().equals("%")
-                && types.of(operation).is(Kind.DECIMAL)
-                && !context.mayBeIndexed(operation);
-    }
-
-    /** See {@link #remainder}. */
-    Sent sentRemainder(Binary operation) throws SQLException {
-        Typed typed = types.typed(operation);
-        return Sent.decimalIf(typed.type().is(Kind.DECIMAL) && typed.places().isPresent());
-    }
-
-    private void arithmetic(Binary operation) throws SQLException {
+    private Term arithmetic(Binary operation) throws SQLException {
         Expression left = operation.left();
         Expression right = operation.right();
         String operator = operation.operator();
         boolean isSum = operator.equals("+") || operator.equals("-");
         DataType type = types.of(operation);
-        if (type.is(Kind.INTERVAL)) {
-            intervals.compute(operation);
+        if (jsonb.takes(operation)) {
+            return new Term.Computed(Term.UNTYPED, () -> jsonb.translate(operation));
+        } else if (type.is(Kind.INTERVAL)) {
+            return new Term.Computed(Term.UNTYPED, () -> intervals.compute(operation));
         } else if (isSum && (types.of(left).isTemporal() || types.of(right).isTemporal() || type.isTemporal())) {
-            out.replace(
-                    operation,
-                    shift(left, operator, right)
-                            .orElseThrow(() -> refusal(
-                                    operation,
-                                    "Add days or an interval to a date, or an interval to a timestamp. Otherwise write"
-                                            + " datetime(x, '+1 day'), or unixepoch(x) - unixepoch(y).")));
-
+            return new Term.Computed(
+                    type.is(Kind.DATE) ? Term.DATE : Term.UNTYPED,
+                    () -> out.replace(
+                            operation,
+                            shift(left, operator, right)
+                                    .orElseThrow(() -> refusal(
+                                            operation,
+                                            "Add days or an interval to a date, or an interval to a timestamp. Otherwise write"
+                                                    + " datetime(x, '+1 day'), or unixepoch(x) - unixepoch(y)."))));
         } else if (isNoNumber(left) || isNoNumber(right)) {
             throw refusal(operation, "Only numbers can be computed with. Add a cast.");
-        } else if (keepsFraction(operation)) {
-            out.replace(operation.operatorSpan(), "* 1.0 /");
-        } else if (isDecimalRemainder(operation)) {
-            remainder(operation);
+        } else if (operator.equals("%") && type.is(Kind.DECIMAL) && !context.mayBeIndexed(operation)) {
+            return remainder(operation);
+        } else if (operator.equals("/") && needsFraction(operation)) {
+            terms.keepFraction(operation);
         }
-        if (type.is(Kind.DECIMAL)) {
-            decimals.compute(operation);
-        } else if (type.isSingle() && !isDefinition && !context.mayBeIndexed(operation)) {
-            out.convert(operation, Casts::toSingle);
-        }
+        return new Term.Written(operation, () -> {
+            if (type.is(Kind.DECIMAL)) {
+                decimals.compute(operation);
+            } else if (type.isSingle() && !isDefinition && !context.mayBeIndexed(operation)) {
+                out.convert(operation, Casts::toSingle);
+            }
+        });
     }
 
     /** SQLite holds 5.00 as an integer, and the 2 of {@code coalesce(rate, 2)}. The forms of columns see to decimals. */
-    boolean keepsFraction(Binary division) throws SQLException {
-        if (!division.operator().equals("/")) {
-            return false;
-        }
+    private boolean needsFraction(Binary division) throws SQLException {
         DataType type = types.of(division);
         return type.is(Kind.DECIMAL)
                 ? isDefinition || types.hasLongSum(division)
@@ -584,7 +583,7 @@ final class Expressions {
     }
 
     /** SQLite's {@code %} cuts off the fractions, and its {@code mod} computes with floats. */
-    void remainder(Binary operation) throws SQLException {
+    Term remainder(Binary operation) throws SQLException {
         for (Syntax node : operation.insideOut(inner -> !(inner instanceof Subquery))) {
             if (node instanceof Literal number
                     && Decimals.parse(number.value())
@@ -598,19 +597,26 @@ final class Expressions {
             }
         }
         OptionalInt places = types.typed(operation).places();
-        String left = value(operation.left()).operand();
-        String right = value(operation.right()).operand();
         if (places.isEmpty()) {
-            out.replace(operation, "mod(" + left + ", " + right + ")");
+            return computed(operation, Term.UNTYPED, "mod($1, $2)");
         } else if (places.getAsInt() > 0) {
-            out.replace(
-                    operation,
-                    "(round(%s * 1e%d) %% round(%s * 1e%2$d) / 1e%2$d)".formatted(left, places.getAsInt(), right));
-        } else if (types.of(operation).is(Kind.INTEGER)) {
-            out.replace(operation, "(" + left + " % " + right + ")");
-        } else {
-            out.replace(operation, "CAST(" + left + " % " + right + " AS NUMERIC)"); // for a division around it
+            String unit = "1e" + places.getAsInt();
+            return computed(
+                    operation, Term.DECIMAL, "(round($1 * " + unit + ") % round($2 * " + unit + ") / " + unit + ")");
         }
+        return types.of(operation).is(Kind.INTEGER)
+                ? computed(operation, Term.UNTYPED, "($1 % $2)")
+                : computed(operation, Term.DECIMAL, "CAST($1 % $2 AS NUMERIC)"); // for a division around it
+    }
+
+    /** @param template see {@link Fragment#fill} */
+    private Term computed(Binary operation, DeclaredType type, String template) {
+        return new Term.Computed(
+                type,
+                () -> out.replace(
+                        operation,
+                        Fragment.fill(
+                                template, List.of(out.fragment(operation.left()), out.fragment(operation.right())))));
     }
 
     private Optional<String> shift(Expression left, String operator, Expression right) throws SQLException {
@@ -624,17 +630,6 @@ final class Expressions {
         return Times.compute(value(left), operator, value(right));
     }
 
-    private Sent sentCast(Cast cast) throws SQLException {
-        if (staysSqlites(cast)) {
-            return new Sent.As(cast);
-        } else if (types.of(cast).is(Kind.INTERVAL)) {
-            return Sent.UNTYPED;
-        }
-        return showsText(cast, sent.unprinted(cast.value()))
-                ? SentValues.inParentheses(cast, cast.value())
-                : sent.ofCast(cast, cast.value(), target(cast), value -> converted(cast, value));
-    }
-
     /** An index may have the CAST of a JSON field as SQLite reads it. */
     private boolean staysSqlites(Cast cast) throws SQLException {
         return types.isSqlites(cast)
@@ -644,42 +639,34 @@ final class Expressions {
                         && context.mayBeIndexed(cast));
     }
 
-    private void cast(Cast cast) throws SQLException {
+    private Term cast(Cast cast) throws SQLException {
         if (staysSqlites(cast)) {
-            return;
+            return new Term.Written(cast);
         } else if (types.of(cast).is(Kind.INTERVAL)) {
-            intervals.cast(cast);
-            return;
+            return new Term.Computed(Term.UNTYPED, () -> intervals.cast(cast));
         }
-        Value value = value(cast.value());
-        if (showsText(cast, value)) {
-            out.replace(cast, "(" + value.operand() + ")");
-        } else {
-            String converted = converted(cast, value);
-            out.replace(cast, cast.value().isAtomic() || !converted.equals(value.sql()) ? converted : value.operand());
+        DataType target = cast.type().equalsIgnoreCase("regclass") ? DataType.TEXT : context.typeNamed(cast.type());
+        Coercion coercion = coercion(cast, target);
+        if (coercion.equals(Coercion.UNCHANGED)
+                && cast.value().bare() instanceof Reference
+                && DataType.of(cast.type()).is(Kind.TEXT)) {
+            return new Term.Grouped(new Term.Grouped(new Term.Operand(cast.value()))); // see isCastToText
         }
+        return coerced(cast, cast.value(), target, coercion);
     }
 
-    private DataType target(Cast cast) throws SQLException {
-        return cast.type().equalsIgnoreCase("regclass") ? DataType.TEXT : context.typeNamed(cast.type());
-    }
-
-    private String converted(Cast cast, Value value) throws SQLException {
-        DataType target = target(cast);
+    private Coercion coercion(Cast cast, DataType target) throws SQLException {
+        Operand value = operand(cast.value());
         if (target.isTemporal() && value.text().filter("now"::equalsIgnoreCase).isPresent()) {
-            return Times.now(target, context.offset(tree.source(cast)));
+            return Coercion.replacedBy(Times.now(target, context.offset(tree.source(cast))));
         } else if (target.is(Kind.ARRAY)
                 && value.text().filter(text -> text.matches("(?s)\\{.+}")).isPresent()) {
-            return ArrayFunctions.literal(value.text().orElseThrow(), DataType.ofElements(cast.type()), casts);
+            return Coercion.replacedBy(
+                    ArrayFunctions.literal(value.text().orElseThrow(), DataType.ofElements(cast.type()), casts));
+        } else if (target.is(Kind.TEXT) && value.type().is(Kind.TIMESTAMP) && !value.isNull()) {
+            return Coercion.computed(value, moment -> casts.cast(forText(cast.value(), moment), target));
         }
-        return casts.cast(target.is(Kind.TEXT) ? forText(cast.value(), value) : value, target);
-    }
-
-    /** Whether a cast of a column to a text changes nothing, but must show in a definition; see {@link #isCastToText}. */
-    private boolean showsText(Cast cast, Value value) throws SQLException {
-        return cast.value().bare() instanceof Reference
-                && DataType.of(cast.type()).is(Kind.TEXT)
-                && converted(cast, value).equals(value.sql());
+        return casts.casting(value, target);
     }
 
     /** A CAST would keep SQLite from using an index, so two pairs of parentheses tell an enum from its text. */

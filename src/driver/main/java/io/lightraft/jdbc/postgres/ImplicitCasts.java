@@ -6,8 +6,8 @@ import io.lightraft.jdbc.syntax.Expression.Literal;
 import io.lightraft.jdbc.syntax.Expression.Parameter;
 import io.lightraft.jdbc.syntax.Expression.Reference;
 import io.lightraft.jdbc.syntax.Expression.Subquery;
-import io.lightraft.jdbc.syntax.Fragment;
-import io.lightraft.jdbc.text.SqlNames;
+import io.lightraft.jdbc.text.Term;
+import io.lightraft.jdbc.text.Terms;
 import io.lightraft.jdbc.text.TimeSql;
 import io.lightraft.jdbc.value.UuidForm;
 import java.sql.SQLException;
@@ -22,18 +22,37 @@ final class ImplicitCasts {
     private static final Pattern SORTS_AS_DATE =
             Pattern.compile("(\\d{4}(-[-\\d T:.]*)?|\\d\\d(:[\\d:.]*)?|-?infinity)?");
 
+    /** Makes midnight only a date. The {@code ||} changes nothing, but stored views have it. */
+    private static final Coercion BESIDE_DATES = new Coercion.Computed(
+            timestamp -> TimeSql.shortest(timestamp, DataType.TIMESTAMP.size()).map(sql -> "(" + sql + " || '')"));
+
+    private static final Coercion COMPARABLE_JSON =
+            new Coercion.Computed(json -> JsonSql.converted(JsonSql.COMPARABLE, json));
+
     private final Expressions expressions;
     private final Types types;
     private final Casts casts;
-    private final SentValues sent;
+    private final Terms terms;
     private final boolean isDefinition;
 
     ImplicitCasts(Expressions expressions) {
         this.expressions = expressions;
         types = expressions.types;
         casts = expressions.casts;
-        sent = expressions.sent;
+        terms = expressions.terms;
         isDefinition = expressions.isDefinition;
+    }
+
+    /** Gives a value an implicit cast. */
+    void cast(Expression value, DataType to, Coercion coercion) {
+        if (!coercion.equals(Coercion.UNCHANGED)) {
+            terms.cast(value, expressions.coerced(value, value, to, coercion));
+        }
+    }
+
+    /** Gives a value the implicit cast that it needs for a column. */
+    void assign(Expression value, DataType to) throws SQLException {
+        cast(value, to, casts.assignment(expressions.operand(value), to));
     }
 
     /**
@@ -65,7 +84,7 @@ final class ImplicitCasts {
         if (type.isSingle()) {
             for (Expression side : sides) {
                 if (side.isLiteral(Literal.Kind.TEXT)) {
-                    sent.cast(side, type, given -> casts.assign(given, type));
+                    assign(side, type);
                 }
             }
         } else if (type.is(Kind.BOOLEAN, Kind.ARRAY, Kind.BYTES) || (isDefinition && !type.isNumber())) {
@@ -112,20 +131,20 @@ final class ImplicitCasts {
                     && Casts.isNumber(text.value())) {
                 Literal.Kind kind = text.value().matches("(?s).*[.eE].*") ? Literal.Kind.DECIMAL : Literal.Kind.INTEGER;
                 Literal number = new Literal(value.span(), kind, text.value().strip());
-                sent.replace(value, SentValues.inParentheses(value, number), quoted -> "(" + text.value() + ")");
+                terms.cast(value, new Term.Grouped(new Term.Constant(number, text.value())));
             }
         }
     }
 
     private void castConstantsAndDates(List<Expression> sides, DataType type) throws SQLException {
         for (Expression side : sides) {
-            Value value = sent.unprinted(side);
+            Operand value = expressions.operand(side);
             // The form of a column finds a UUID that it holds as 16 bytes.
             boolean isUuid = !isDefinition
                     && type.is(Kind.BYTES)
                     && value.text().filter(UuidForm::isText).isPresent();
             if ((value.text().isPresent() && !isUuid) || value.type().is(Kind.DATE)) {
-                sent.cast(side, type, given -> casts.convert(given, type));
+                cast(side, type, casts.conversion(value, type));
             }
         }
     }
@@ -143,44 +162,30 @@ final class ImplicitCasts {
             if (type.is(Kind.DATE, Kind.TIMESTAMP)) {
                 expressions.context.dependsOnType(side);
             }
-            Value value = sent.unprinted(side);
+            Operand value = expressions.operand(side);
             boolean isText = !hasColumn
                     && value.text().filter(text -> casts.spells(text, type)).isPresent();
             if (isText || (!keepsDates && !isSimple(first) && value.type().is(Kind.DATE))) {
-                sent.cast(
-                        side,
-                        type,
-                        given -> keepsDates && type.is(Kind.TIMESTAMP)
-                                ? besideDates(Fragment.plain(casts.convert(given, type)))
-                                        .sql()
-                                : casts.convert(given, type));
+                Coercion converted = casts.conversion(value, type);
+                cast(side, type, keepsDates && type.is(Kind.TIMESTAMP) ? converted.then(BESIDE_DATES) : converted);
             } else if (keepsDates
                     && value.type().is(Kind.TIMESTAMP)
                     && (!isSimple(side) || side instanceof Parameter)) {
-                sent.cast(side, type, given -> besideDates(given.fragment()).sql());
+                cast(side, type, BESIDE_DATES);
             }
         }
-    }
-
-    /** Makes midnight only a date. The {@code ||} changes nothing, but stored views have it. */
-    private static Fragment besideDates(Fragment timestamp) throws SQLException {
-        return TimeSql.shortest(timestamp, DataType.TIMESTAMP.size()).map(sql -> "(" + sql + " || '')");
     }
 
     /** Makes the two sides of {@code IN (SELECT …)} comparable. */
     void lookUp(Expression value, Subquery rows) throws SQLException {
         DataType type = types.of(value);
         if (type.is(Kind.JSON) && types.of(rows).is(Kind.JSON)) {
-            sent.cast(
-                    value,
-                    type,
-                    given -> JsonSql.converted(JsonSql.COMPARABLE, given.fragment())
-                            .sql());
-            sent.castColumns(rows.query(), List.of(json -> JsonSql.converted(JsonSql.COMPARABLE, json)));
+            cast(value, type, COMPARABLE_JSON);
+            terms.castColumns(rows.query(), List.of(COMPARABLE_JSON));
         } else if (type.is(Kind.DATE) && types.of(rows).is(Kind.TIMESTAMP)) {
-            sent.castColumns(rows.query(), List.of(ImplicitCasts::besideDates));
+            terms.castColumns(rows.query(), List.of(BESIDE_DATES));
         } else if (type.is(Kind.TIMESTAMP) && !isSimple(value) && types.of(rows).is(Kind.DATE)) {
-            sent.cast(value, type, given -> besideDates(given.fragment()).sql());
+            cast(value, type, BESIDE_DATES);
         }
     }
 
@@ -200,12 +205,11 @@ final class ImplicitCasts {
                     && text.kind() == Literal.Kind.TEXT
                     && casts.spells(text.value(), type)
                     && !expressions.context.mayBeIndexed(whole)) {
-                Value moment = new Value(SqlNames.literal(text.value()), DataType.UNKNOWN);
-                sent.cast(choice, type, given -> casts.convert(moment, type));
+                cast(choice, type, casts.conversion(Value.ofText(text.value()), type));
             } else if (isTruth
                     || type.is(Kind.TIMESTAMP)
                     || ((isEmptyArray || type.is(Kind.BYTES)) && !expressions.context.mayBeIndexed(whole))) {
-                sent.cast(choice, type, given -> casts.assign(given, type));
+                assign(choice, type);
             }
         }
     }

@@ -181,8 +181,7 @@ final class Intervals {
 
     /** Whether {@link #ofSeconds} can translate a call. */
     boolean areArgumentsOf(Call call) throws SQLException {
-        return !waiting.isEmpty()
-                && call.function().matches("SUM|AVG|MIN|MAX|COALESCE")
+        return call.function().matches("SUM|AVG|MIN|MAX|COALESCE")
                 && types.of(call).is(Kind.INTERVAL);
     }
 }

@@ -3,6 +3,8 @@ package io.lightraft.jdbc.postgres;
 import io.lightraft.jdbc.syntax.Expression;
 import io.lightraft.jdbc.syntax.Expression.Call;
 import io.lightraft.jdbc.syntax.Fragment;
+import io.lightraft.jdbc.text.Term;
+import io.lightraft.jdbc.value.DeclaredType;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,6 +56,21 @@ record Invocation(Call node, Expressions expressions) {
 
     boolean mayBeIndexed() throws SQLException {
         return expressions.context.mayBeIndexed(node);
+    }
+
+    /** Returns the term of a call that stays one, and gives what SQLite's function of its name would. */
+    Term respelled(Signatures.Translation translation) {
+        return new Term.Written(node, () -> translation.write(this));
+    }
+
+    /** Returns the term of a call that other SQL replaces. */
+    Term computed(DeclaredType type, Signatures.Translation translation) {
+        return new Term.Computed(type, () -> translation.write(this));
+    }
+
+    /** Like {@link #computed}, if that SQL may also give the first argument as it is. */
+    Term passingOn(DeclaredType type, Signatures.Translation translation) throws SQLException {
+        return new Term.Computed(type, List.of(argument(0)), () -> translation.write(this));
     }
 
     void replace(String sql) throws SQLException {

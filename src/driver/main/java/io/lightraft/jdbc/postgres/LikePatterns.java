@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
 final class LikePatterns {
 
     /** What escapes in PostgreSQL and H2 if the statement doesn't say. */
-    static final Value DEFAULT_ESCAPE = new Value("'\\'", DataType.TEXT);
+    static final Value DEFAULT_ESCAPE = Value.ofText("\\");
 
     // Unicode reserves these for a program's own use. They stand for escaped characters between the steps.
     private static final String ESCAPE = "\uFDD0";

@@ -4,7 +4,7 @@ import static io.lightraft.jdbc.postgres.TextFunctions.padding;
 
 import io.lightraft.jdbc.postgres.Types.Typed;
 import io.lightraft.jdbc.syntax.Expression.Call;
-import io.lightraft.jdbc.text.Sent;
+import io.lightraft.jdbc.text.Term;
 import io.lightraft.jdbc.value.CompatibilityMode;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -26,21 +26,19 @@ final class Signatures {
         void write(Invocation call) throws SQLException;
     }
 
-    /** Tells what the translation makes of a call, where SQLite's function of that name would give something else. */
-    interface Outcome {
-        Sent of(Invocation call) throws SQLException;
+    /** Makes the term of a call. */
+    interface Rule {
+        Term of(Invocation call) throws SQLException;
     }
 
-    record Signature(Result result, Translation translation, Outcome outcome) {}
+    record Signature(Result result, Rule rule) {}
 
     private static final Result CHOSEN = (types, call) -> types.oneOf(call.choices());
     private static final Result OF_ARGUMENT = (types, call) -> types.oneOf(call.arguments());
     private static final Translation KEPT = Invocation::keep;
-    private static final Translation CLOCK = Clocks::now;
-    private static final Outcome ITSELF = call -> new Sent.As(call.node());
-    private static final Outcome UNTYPED = call -> Sent.UNTYPED;
-    private static final Outcome ARGUMENT = call -> SentValues.inParentheses(call.node(), call.argument(0));
-    private static final Signature UNKNOWN = new Signature(CHOSEN, KEPT, ITSELF);
+    private static final Rule CLOCK = call -> call.computed(Term.UNTYPED, Clocks::now);
+    private static final Signature UNKNOWN = new Signature(CHOSEN, call -> call.respelled(KEPT));
+
     private static final String CUT = "substr($1, 1, max($2, 0))";
     private static final Map<String, Signature> ROWS = new HashMap<>();
 
@@ -57,18 +55,18 @@ final class Signatures {
         row("ABS", OF_ARGUMENT, KEPT);
         row("SIGN", OF_ARGUMENT, NumberFunctions::ofExactValue);
         row("FLOOR CEIL CEILING TRUNC", Types::ofRounded, NumberFunctions::ofExactValue);
-        row("ROUND", Types::ofRounded, NumberFunctions::round, NumberFunctions::sentRound);
-        row("MOD", Types::ofRemainder, NumberFunctions::mod, NumberFunctions::sentMod);
+        rule("ROUND", Types::ofRounded, NumberFunctions::round);
+        rule("MOD", Types::ofRemainder, NumberFunctions::mod);
         row("SQRT POWER EXP LN LOG LOG10 PI DEGREES RADIANS SIN COS TAN ASIN ACOS ATAN ATAN2", DataType.DOUBLE, KEPT);
         row("COT SINH COSH TANH ASINH ACOSH ATANH", DataType.DOUBLE, KEPT);
-        row("RANDOM", always(DataType.DOUBLE), NumberFunctions::random, call -> Sent.DECIMAL);
+        rule("RANDOM", always(DataType.DOUBLE), call -> call.computed(Term.DECIMAL, NumberFunctions::random));
 
         // Aggregates and windows
         row("COUNT", DataType.BIGINT, NumberFunctions::ofExactValue);
         row("SUM", Types::ofSum, call -> call.expressions().decimals.sum(call));
         row("AVG", Types::ofAverage, call -> call.expressions().decimals.average(call));
-        row("BOOL_OR", always(DataType.BOOLEAN), renamed("max"), ARGUMENT);
-        row("BOOL_AND EVERY", always(DataType.BOOLEAN), renamed("min"), ARGUMENT);
+        rule("BOOL_OR", always(DataType.BOOLEAN), call -> call.passingOn(Term.UNTYPED, renamed("max")));
+        rule("BOOL_AND EVERY", always(DataType.BOOLEAN), call -> call.passingOn(Term.UNTYPED, renamed("min")));
         row("STRING_AGG", DataType.TEXT, TextFunctions::stringAgg);
         row("ROW_NUMBER RANK DENSE_RANK", DataType.BIGINT, KEPT);
         row("CUME_DIST PERCENT_RANK", DataType.DOUBLE, KEPT);
@@ -107,13 +105,13 @@ final class Signatures {
         row("REGEXP_REPLACE", DataType.TEXT, TextFunctions::regexpReplace);
 
         // Dates and times
-        row("NOW CURRENT_TIMESTAMP LOCALTIMESTAMP SYSDATE", always(DataType.TIMESTAMP), CLOCK, UNTYPED);
-        row("CLOCK_TIMESTAMP STATEMENT_TIMESTAMP TRANSACTION_TIMESTAMP", DataType.TIMESTAMP, CLOCK);
-        row("CURRENT_DATE", always(DataType.DATE), CLOCK, UNTYPED);
-        row("CURRENT_TIME LOCALTIME", always(DataType.TIME), CLOCK, UNTYPED);
-        row("TIMEZONE", always(DataType.TIMESTAMP), Clocks::timezone, Clocks::sentTimezone);
+        rule("NOW CURRENT_TIMESTAMP LOCALTIMESTAMP SYSDATE", always(DataType.TIMESTAMP), CLOCK);
+        rule("CLOCK_TIMESTAMP STATEMENT_TIMESTAMP TRANSACTION_TIMESTAMP", always(DataType.TIMESTAMP), CLOCK);
+        rule("CURRENT_DATE", always(DataType.DATE), CLOCK);
+        rule("CURRENT_TIME LOCALTIME", always(DataType.TIME), CLOCK);
+        rule("TIMEZONE", always(DataType.TIMESTAMP), Clocks::timezone);
         row("DATE", (types, call) -> Typed.of(call.arguments().size() == 1 ? DataType.DATE : DataType.UNKNOWN), KEPT);
-        row("EXTRACT", TimeFunctions::typeOfExtract, TimeFunctions::extract, TimeFunctions::sentExtract);
+        rule("EXTRACT", TimeFunctions::typeOfExtract, TimeFunctions::extract);
         row("DATE_PART", DataType.DOUBLE, TimeFunctions::datePart);
         row("DATE_TRUNC", DataType.TIMESTAMP, TimeFunctions::truncate);
         row("AGE", DataType.UNKNOWN, refused("Subtract two dates, or compare born + INTERVAL '18 years' with a date."));
@@ -148,11 +146,12 @@ final class Signatures {
                 refused("Select key and value from json_each, or write jsonb_build_object."));
         row("JSONB_INSERT", DataType.UNKNOWN, JsonFunctions::refusePath);
         row("JSON_ARRAY JSON_OBJECT JSON_GROUP_ARRAY", DataType.UNKNOWN, JsonFunctions::addOffsets);
-        row(
+        rule(
                 "GENERATE_SERIES",
                 Series::typeOf,
-                call -> call.expressions().series.translate(call),
-                call -> Sent.decimalIf(call.type().is(DataType.Kind.DECIMAL)));
+                call -> call.computed(
+                        call.type().is(DataType.Kind.DECIMAL) ? Term.DECIMAL : Term.UNTYPED,
+                        call.expressions().series::translate));
 
         // Keys
         row("GEN_RANDOM_UUID UUID_GENERATE_V4 RANDOM_UUID UUIDV4 UUID", DataType.UUID, renamed("uuid4"));
@@ -168,21 +167,22 @@ final class Signatures {
 
     /** Whether it gives the current time. */
     static boolean isClock(Call call) {
-        return of(call).translation.equals(CLOCK);
+        return of(call).rule.equals(CLOCK);
     }
 
     private static void row(String functions, DataType result, Translation translation) {
         row(functions, always(result), translation);
     }
 
+    /** For a function that stays a call; see {@link Invocation#respelled}. */
     private static void row(String functions, Result result, Translation translation) {
-        row(functions, result, translation, ITSELF);
+        rule(functions, result, call -> call.respelled(translation));
     }
 
     /** @param functions in upper case, with spaces between them */
-    private static void row(String functions, Result result, Translation translation, Outcome outcome) {
+    private static void rule(String functions, Result result, Rule rule) {
         for (String function : functions.split(" ", -1)) {
-            ROWS.put(function, new Signature(result, translation, outcome));
+            ROWS.put(function, new Signature(result, rule));
         }
     }
 

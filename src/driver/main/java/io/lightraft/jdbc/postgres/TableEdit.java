@@ -3,6 +3,7 @@ package io.lightraft.jdbc.postgres;
 import static io.lightraft.jdbc.text.SqlNames.quote;
 
 import io.lightraft.jdbc.syntax.Dialect;
+import io.lightraft.jdbc.syntax.Fragment;
 import io.lightraft.jdbc.syntax.SyntaxTree;
 import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.text.CreateTable.Column;
@@ -123,7 +124,7 @@ final class TableEdit {
             Cursor words = new Cursor(constraint.sql());
             String head = words.until("(");
             Value value = tables.expression(words.group().rest(), table);
-            column.add(head + " (" + stored(value, type) + ") " + words.rest());
+            column.add(head + " (" + stored(value, type).sql() + ") " + words.rest());
         } else if (!constraint.kind().equals("NULL")) {
             String sql = translate(constraint);
             if (!sql.isBlank()) {
@@ -165,17 +166,19 @@ final class TableEdit {
         } else if (value.sql().contains("'nextval(")) {
             throw new Refusal(written, "Make nextval() the whole default of an integer column.");
         }
-        String sql = stored(value, type);
+        Fragment stored = stored(value, type);
+        String sql = stored.sql();
         // SQLite would store an unknown word, and miss an unknown function until later.
         tables.schema.rows("SELECT " + sql);
-        boolean isPlain = new Value(sql, type).text().isPresent() || sql.matches("(?i)-?[\\d.]+|TRUE|FALSE|NULL");
+        boolean isPlain = new Value(stored, type).text().isPresent() || sql.matches("(?i)-?[\\d.]+|TRUE|FALSE|NULL");
         column.add("DEFAULT " + (isPlain ? sql : "(" + sql + ")"));
     }
 
     /** {@code types=declared} doesn't see what SQLite computes for a column, so constants and scales are converted here. */
-    private String stored(Value value, DataType type) throws SQLException {
+    private Fragment stored(Value value, DataType type) throws SQLException {
         boolean needsForm = value.text().isPresent() || type.size().hasScale();
-        return needsForm ? tables.casts.convert(value, type) : tables.casts.assign(value, type);
+        Coercion coercion = needsForm ? tables.casts.conversion(value, type) : tables.casts.assignment(value, type);
+        return coercion.of(value.fragment());
     }
 
     /** @param clause SERIAL, AUTO_INCREMENT or GENERATED … AS IDENTITY, with its options */

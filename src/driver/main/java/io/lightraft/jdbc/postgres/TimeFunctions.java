@@ -6,7 +6,7 @@ import io.lightraft.jdbc.syntax.Expression.Binary;
 import io.lightraft.jdbc.syntax.Expression.Call;
 import io.lightraft.jdbc.syntax.Expression.Literal;
 import io.lightraft.jdbc.syntax.Fragment;
-import io.lightraft.jdbc.text.Sent;
+import io.lightraft.jdbc.text.Term;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
@@ -75,16 +75,13 @@ final class TimeFunctions {
         return new Typed(DataType.NUMERIC, isWhole ? OptionalInt.of(0) : OptionalInt.empty(), /* isComputed= */ false);
     }
 
-    static void extract(Invocation call) throws SQLException {
-        call.replace(field(call));
-    }
-
     /** The epoch of a timestamp is a float. */
-    static Sent sentExtract(Invocation call) throws SQLException {
+    static Term extract(Invocation call) throws SQLException {
         boolean isEpoch =
                 call.argument(0) instanceof Literal field && field.value().equalsIgnoreCase("epoch");
-        return Sent.decimalIf(
-                !isEpoch || call.expressions().types.of(call.argument(1)).is(Kind.INTERVAL));
+        boolean isFloat =
+                isEpoch && !call.expressions().types.of(call.argument(1)).is(Kind.INTERVAL);
+        return call.computed(isFloat ? Term.UNTYPED : Term.DECIMAL, extract -> extract.replace(field(extract)));
     }
 
     static void datePart(Invocation call) throws SQLException {

@@ -1,16 +1,19 @@
 package io.lightraft.jdbc.postgres;
 
+import io.lightraft.jdbc.syntax.Expression;
+import io.lightraft.jdbc.syntax.Expression.Literal;
 import io.lightraft.jdbc.syntax.Fragment;
 import io.lightraft.jdbc.syntax.Fragment.Traits;
-import io.lightraft.jdbc.syntax.SqlScanner;
+import io.lightraft.jdbc.syntax.Span;
+import io.lightraft.jdbc.text.SqlNames;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** An expression in SQLite's SQL, with the type that it has in PostgreSQL. */
-record Value(Fragment fragment, DataType type) {
+record Value(Fragment fragment, DataType type) implements Operand {
 
-    /** For a part of a definition, which can't have a subquery. */
+    /** For a computed part of a definition, which can't have a subquery. */
     Value(String sql, DataType type) {
         this(new Fragment(sql, Traits.PINNED), type);
     }
@@ -19,28 +22,14 @@ record Value(Fragment fragment, DataType type) {
         return fragment.sql();
     }
 
-    /** Returns the text, if the expression is nothing but a text literal. */
-    Optional<String> text() {
-        return onlyToken(SqlScanner.Kind.TEXT).map(SqlScanner::name);
+    static Value ofText(String text) {
+        Literal literal = new Literal(Span.NOWHERE, Literal.Kind.TEXT, text);
+        return new Value(Fragment.constant(SqlNames.literal(text), literal), DataType.UNKNOWN);
     }
 
-    private Optional<SqlScanner> onlyToken(SqlScanner.Kind kind) {
-        return Optional.of(new SqlScanner(sql()))
-                .filter(token -> token.next() && token.kind() == kind && token.end() == sql().length());
-    }
-
-    boolean isParameter() {
-        return onlyToken(SqlScanner.Kind.PARAMETER).isPresent();
-    }
-
-    /** Whether it is a date or timestamp, or a parameter that may be one. */
-    boolean isMoment() {
-        return type.is(DataType.Kind.DATE, DataType.Kind.TIMESTAMP)
-                || (type.is(DataType.Kind.UNKNOWN) && isParameter());
-    }
-
-    boolean isNull() {
-        return sql().equalsIgnoreCase("NULL");
+    @Override
+    public Optional<Expression> constant() {
+        return fragment.constant();
     }
 
     /** See {@link Fragment#let}. */

@@ -3,12 +3,17 @@ package io.lightraft.jdbc.syntax;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The SQL of an expression, and what that allows for building SQL that needs its value several times. */
-public record Fragment(String sql, Traits traits) {
+/**
+ * The SQL of an expression, and what that allows for building SQL that needs its value several times.
+ *
+ * @param constant the literal or parameter, if it is nothing else
+ */
+public record Fragment(String sql, Traits traits, Optional<Expression> constant) {
 
     /**
      * What is within an expression.
@@ -39,7 +44,15 @@ public record Fragment(String sql, Traits traits) {
     /** What is pinned has to be repeated, and grows with each level. */
     private static final int MAX_PINNED_CHARS = 100_000;
 
-    /** Returns a name or a constant. */
+    public Fragment(String sql, Traits traits) {
+        this(sql, traits, Optional.empty());
+    }
+
+    public static Fragment constant(String sql, Expression constant) {
+        return new Fragment(sql, Traits.PLAIN, Optional.of(constant));
+    }
+
+    /** Returns a name, or other SQL that may be repeated. */
     public static Fragment plain(String sql) {
         return new Fragment(sql, Traits.PLAIN);
     }

@@ -110,8 +110,8 @@ public final class Names {
         root = tree.root();
         Scope outermost = new Scope(null);
         owner.ifPresent(name -> {
-            Span nowhere = new Span(0, 0);
-            addTarget(new Table(nowhere, new Name(name, "", nowhere, nowhere), Optional.empty()), outermost);
+            Name table = new Name(name, "", Span.NOWHERE, Span.NOWHERE);
+            addTarget(new Table(Span.NOWHERE, table, Optional.empty()), outermost);
         });
         waiting.add(new Visit(root, outermost));
         while (!waiting.isEmpty()) {

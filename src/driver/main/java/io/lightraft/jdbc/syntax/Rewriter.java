@@ -1,6 +1,7 @@
 package io.lightraft.jdbc.syntax;
 
 import io.lightraft.jdbc.syntax.Expression.Call;
+import io.lightraft.jdbc.syntax.Expression.Literal;
 import io.lightraft.jdbc.syntax.Expression.Parameter;
 import io.lightraft.jdbc.syntax.Expression.Reference;
 import io.lightraft.jdbc.syntax.Expression.Subquery;
@@ -21,7 +22,8 @@ import java.util.TreeMap;
  */
 public final class Rewriter {
 
-    private record Replacement(int end, String sql) {}
+    /** @param constant see {@link Fragment} */
+    private record Replacement(int end, String sql, Optional<Expression> constant) {}
 
     private static final Set<String> VOLATILE = Set.of(
             "RANDOM RANDOMBLOB UUID4 UUID7 UUID UUIDV4 UUIDV7 GEN_RANDOM_UUID UUID_GENERATE_V4 RANDOM_UUID".split(" "));
@@ -51,7 +53,8 @@ public final class Rewriter {
         this.names = names;
         for (Parameter parameter : tree.parameters()) {
             replacements.put(
-                    parameter.span().start(), new Replacement(parameter.span().end(), "?" + parameter.number()));
+                    parameter.span().start(),
+                    new Replacement(parameter.span().end(), "?" + parameter.number(), Optional.of(parameter)));
         }
     }
 
@@ -107,11 +110,19 @@ public final class Rewriter {
         replace(node.span(), sql);
     }
 
+    public void replace(Expression value, Fragment sql) throws SQLException {
+        replace(value.span(), sql.sql(), sql.constant());
+    }
+
     /** Replaces a part of the text that is not empty. */
     public void replace(Span span, String sql) throws SQLException {
+        replace(span, sql, Optional.empty());
+    }
+
+    private void replace(Span span, String sql, Optional<Expression> constant) throws SQLException {
         if (!sql.equals(sql(span))) {
             replacements.subMap(span.start(), span.end()).clear();
-            replacements.put(span.start(), new Replacement(span.end(), sql));
+            replacements.put(span.start(), new Replacement(span.end(), sql, constant));
             isChanged = true;
         }
     }
@@ -137,12 +148,20 @@ public final class Rewriter {
 
     public void convert(Expression value, Conversion conversion) throws SQLException {
         if (conversion != Conversion.NONE) {
-            replace(value, conversion.of(fragment(value)).sql());
+            replace(value, conversion.of(fragment(value)));
         }
     }
 
     public Fragment fragment(Expression value) throws SQLException {
-        return new Fragment(sql(value), traits(value));
+        return new Fragment(sql(value), traits(value), constant(value));
+    }
+
+    private Optional<Expression> constant(Expression value) {
+        Replacement replacement = replacements.get(value.span().start());
+        if (replacement == null) {
+            return Optional.of(value).filter(Literal.class::isInstance);
+        }
+        return replacement.end == value.span().end() ? replacement.constant : Optional.empty();
     }
 
     public Traits traits(Expression value) throws SQLException {

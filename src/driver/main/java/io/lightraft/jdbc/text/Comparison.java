@@ -90,7 +90,8 @@ public record Comparison(
     boolean isOfColumnWithLiterals(ValueSources sources) {
         return sources.isName(left)
                 && others.stream()
-                        .allMatch(other -> sources.sentAs(other)
+                        .allMatch(other -> sources.terms
+                                .expression(other)
                                 .filter(sent -> sent.isLiteral(Literal.Kind.TEXT))
                                 .isPresent())
                 && (form == Form.OPERATOR || form == Form.BETWEEN || form == Form.IN_LIST);

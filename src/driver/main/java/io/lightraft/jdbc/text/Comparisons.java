@@ -70,14 +70,14 @@ public final class Comparisons {
 
     private static final Set<String> CHOOSING = Set.of("COALESCE", "IFNULL", "IIF", "IF");
 
-    private final Edits edits;
+    private final Printer printer;
 
     /** The constants that have several spellings. */
     private final Map<Span, Spellings> spellings;
 
     private Comparisons(SyntaxTree tree, Map<Span, Spellings> spellings) {
         this.spellings = spellings;
-        edits = new Edits(tree, new Rewriter(tree, new Names(tree, table -> List.of())));
+        printer = new Printer(tree, new Terms(), new Rewriter(tree, new Names(tree, table -> List.of())));
     }
 
     /** Returns the SQL for parameters of these kinds. */
@@ -119,12 +119,7 @@ public final class Comparisons {
                 comparisons.useNumbers(in.value());
             }
         }
-        return comparisons.edits.print(new DialectRules() {
-            @Override
-            public void write(Syntax node) throws SQLException {
-                QueryColumns.keepLabels(node, tree, comparisons.edits.out);
-            }
-        });
+        return comparisons.printer.print(node -> QueryColumns.keepLabels(node, tree, comparisons.printer.out));
     }
 
     /** Returns the values that a node puts in order. */
@@ -153,7 +148,7 @@ public final class Comparisons {
             }
             case BETWEEN -> between(comparison, others.get(0), others.get(1));
             case IN_LIST ->
-                others.forEach(item -> spellingsOf(item).ifPresent(found -> edits.replace(item, found.all)));
+                others.forEach(item -> spellingsOf(item).ifPresent(found -> printer.replace(item, found.all)));
             case IS -> {
                 if (!mayBeText(left)) {
                     useNumbers(others.get(0));
@@ -188,7 +183,7 @@ public final class Comparisons {
     }
 
     private void castToNumber(Expression value) {
-        edits.convert(value, text -> text.map(Comparisons::asNumber));
+        printer.convert(value, text -> text.map(Comparisons::asNumber));
     }
 
     /** For the places where no list of spellings fits, and no column would convert a decimal. */
@@ -200,7 +195,7 @@ public final class Comparisons {
         if (passedOn(value).anyMatch(this::isDecimal)) {
             castToNumber(value); // only an outermost CAST makes SQLite convert a TEXT column on the other side
         } else {
-            passedOn(value).forEach(one -> spellingsOf(one).map(bound).ifPresent(sql -> edits.replace(one, sql)));
+            passedOn(value).forEach(one -> spellingsOf(one).map(bound).ifPresent(sql -> printer.replace(one, sql)));
         }
     }
 
@@ -214,9 +209,9 @@ public final class Comparisons {
         Optional<Spellings> constant = spellingsOf(isMirrored ? left : right);
         if (constant.isPresent()) {
             String list = (comparison.isNegated() ? " NOT IN (" : " IN (") + constant.get().all + ")";
-            edits.add(
+            printer.add(
                     comparison.whole(),
-                    () -> edits.out.replace(comparison.whole(), operand(isMirrored ? right : left) + list));
+                    () -> printer.out.replace(comparison.whole(), operand(isMirrored ? right : left) + list));
         }
         if (spellingsOf(right).isEmpty() && !mayBeText(left)) {
             useNumbers(right);
@@ -230,9 +225,9 @@ public final class Comparisons {
         useBound(low, Spellings::lowest);
         useBound(high, Spellings::highest);
         spellingsOf(range.left())
-                .ifPresent(value -> edits.add(
+                .ifPresent(value -> printer.add(
                         range.whole(),
-                        () -> edits.out.replace(
+                        () -> printer.out.replace(
                                 range.whole(),
                                 "(%s(%s >= %s AND %s <= %s))"
                                         .formatted(
@@ -244,6 +239,6 @@ public final class Comparisons {
     }
 
     private String operand(Expression value) throws SQLException {
-        return value.isAtomic() ? edits.out.sql(value) : "(" + edits.out.sql(value) + ")";
+        return value.isAtomic() ? printer.out.sql(value) : "(" + printer.out.sql(value) + ")";
     }
 }

@@ -31,7 +31,7 @@ final class Constants {
 
     private final ValueSources sources;
     private final IndexedExpressions indexed;
-    private final Edits edits;
+    private final Printer printer;
     private final TableColumn.Catalog catalog;
     private final DateTimes dateTimes;
 
@@ -50,12 +50,12 @@ final class Constants {
             SyntaxTree tree,
             ValueSources sources,
             IndexedExpressions indexed,
-            Edits edits,
+            Printer printer,
             TableColumn.Catalog catalog,
             DateTimes dateTimes) {
         this.sources = sources;
         this.indexed = indexed;
-        this.edits = edits;
+        this.printer = printer;
         this.catalog = catalog;
         this.dateTimes = dateTimes;
         int count = tree.parameters().stream().mapToInt(Parameter::number).max().orElse(0);
@@ -64,7 +64,8 @@ final class Constants {
         }
         for (Call call : tree.all(Call.class)) {
             call.arguments().stream()
-                    .filter(value -> sources.sentAs(value)
+                    .filter(value -> sources.terms
+                            .expression(value)
                             .filter(Literal.class::isInstance)
                             .isPresent())
                     .forEach(text -> calls.put(text.span(), call));
@@ -99,7 +100,7 @@ final class Constants {
         if (settled.add(constant.span()) && !isInIndexedCall(constant, target)) {
             String converted = sql(constant, target);
             if (!converted.equals(sql(constant, ValueTarget.NONE))) {
-                edits.replaceConstant(constant, converted);
+                printer.replaceConstant(constant, converted);
             }
         }
     }

@@ -28,15 +28,15 @@ import java.util.Set;
 public final class IndexedExpressions {
 
     private final TableColumn.Catalog catalog;
-    private final DialectRules rules;
+    private final Terms terms;
 
     /** The shapes of all expressions within the indexes, by table. */
     private final Map<String, Set<String>> indexes = new HashMap<>();
 
-    /** @param rules those by which the statement's expressions are printed */
-    public IndexedExpressions(TableColumn.Catalog catalog, DialectRules rules) {
+    /** @param terms those of the statement's expressions */
+    public IndexedExpressions(TableColumn.Catalog catalog, Terms terms) {
         this.catalog = catalog;
-        this.rules = rules;
+        this.terms = terms;
     }
 
     /** Whether an index of a table has the expression. */
@@ -82,8 +82,8 @@ public final class IndexedExpressions {
         Deque<Syntax> waiting = new ArrayDeque<>(List.of(expression));
         while (!waiting.isEmpty()) {
             Syntax node = waiting.pop();
-            if (node instanceof Expression value && rules.sent(value) instanceof Sent.As sent) {
-                node = sent.value();
+            if (node instanceof Expression value) {
+                node = Terms.expression(terms.bare(value)).orElse(value.bare());
             }
             node.children().forEach(waiting::push);
             if (!(node instanceof Row || node instanceof Definition)) {

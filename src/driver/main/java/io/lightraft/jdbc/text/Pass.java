@@ -18,17 +18,17 @@ import java.util.List;
  *
  * @param out the one to which the rules print
  */
-public record Pass(SyntaxTree tree, Names names, Rewriter out, DialectRules rules) {
+public record Pass(SyntaxTree tree, Names names, Terms terms, Rewriter out, DialectRules rules) {
 
     /** Gives what is stored the form of its column, and makes comparisons independent of spellings. */
     public TypedSql withForms(List<ParameterKind> kinds, TableColumn.Catalog catalog, DateTimes dateTimes)
             throws SQLException {
-        ValueSources sources = new ValueSources(tree, names, rules, catalog, kinds);
-        IndexedExpressions indexed = new IndexedExpressions(catalog, rules);
-        Edits edits = new Edits(tree, out);
-        Constants constants = new Constants(tree, sources, indexed, edits, catalog, dateTimes);
-        StoredValues stored = new StoredValues(sources, constants, edits);
-        TypedComparisons compared = new TypedComparisons(sources, constants, indexed, edits, dateTimes.asMillis());
+        ValueSources sources = new ValueSources(tree, names, terms, catalog, kinds);
+        IndexedExpressions indexed = new IndexedExpressions(catalog, terms);
+        Printer printer = new Printer(tree, terms, out);
+        Constants constants = new Constants(tree, sources, indexed, printer, catalog, dateTimes);
+        StoredValues stored = new StoredValues(sources, constants, printer);
+        TypedComparisons compared = new TypedComparisons(sources, constants, indexed, printer, dateTimes.asMillis());
         boolean isRecreated = TypedSql.isRecreated(tree);
         List<Syntax> nodes = tree.nodes();
         stored.convertConstants(new Writes(tree.root(), catalog));
@@ -39,14 +39,14 @@ public record Pass(SyntaxTree tree, Names names, Rewriter out, DialectRules rule
                 compared.rewrite(comparison, TypedSql.namesIndex(tree, node));
             } else if (!isRecreated && node instanceof Binary division && dividesDecimal(division, sources)) {
                 Span operator = division.operatorSpan();
-                edits.add(division, () -> out.replace(operator, "* 1.0 " + out.sql(operator)));
+                printer.add(division, () -> out.replace(operator, "* 1.0 " + out.sql(operator)));
             }
         }
         if (!isRecreated) {
             compared.convertAlternatives(nodes);
         }
         stored.convertResults();
-        return constants.statement(edits.print(rules));
+        return constants.statement(printer.print(rules));
     }
 
     /** SQLite stores 5.00 as the integer 5, so {@code price / 2} would give 2. A literal such as 2.0 prevents that. */
@@ -57,7 +57,7 @@ public record Pass(SyntaxTree tree, Names names, Rewriter out, DialectRules rule
             Expression factor = product == null ? rest : product.right();
             if (product == null || sources.isDecimal(factor)) {
                 return !factor.isLiteral(Literal.Kind.DECIMAL) && sources.isDecimal(factor);
-            } else if (rules.keepsFraction(product)) {
+            } else if (terms.keepsFraction(product)) {
                 return false;
             }
             rest = product.left();

@@ -1,7 +1,7 @@
 package io.lightraft.jdbc.text;
 
 import io.lightraft.jdbc.syntax.Expression;
-import io.lightraft.jdbc.text.Sent.Computed;
+import io.lightraft.jdbc.text.ValueSources.Computed;
 import io.lightraft.jdbc.text.ValueSources.Constant;
 import io.lightraft.jdbc.text.ValueSources.FromColumn;
 import io.lightraft.jdbc.text.ValueSources.Source;
@@ -15,29 +15,29 @@ import java.util.Set;
  * One side of a comparison.
  *
  * @param value for a column of a subquery, the whole subquery
- * @param sent what that is printed as
+ * @param term what the rules have made of that
  */
-record Side(Expression value, Sent sent, Set<Source> sources) {
+record Side(Expression value, Term term, Set<Source> sources) {
 
     static final DeclaredType TIMESTAMP = DeclaredType.of("TIMESTAMP");
 
     /** Whether it is nothing but a parameter or a literal. */
     boolean isConstant() {
-        return sent instanceof Sent.As as && ValueSources.isConstant(as.value());
+        return Terms.expression(term).filter(ValueSources::isConstant).isPresent();
     }
 
     /** Returns the parameter or literal of a side that {@link #isConstant}. */
     Expression constant() {
-        return ((Sent.As) sent).value();
+        return Terms.expression(term).orElseThrow();
     }
 
     boolean isName() {
-        return sent instanceof Sent.As as && as.value() instanceof Expression.Reference;
+        return term instanceof Term.Written written && written.value() instanceof Expression.Reference;
     }
 
     /** Whether it stays one operand beside any operator. */
     boolean isAtomic() {
-        return !(sent instanceof Sent.As as) || as.value().isAtomic();
+        return !(term instanceof Term.Written written) || written.value().isAtomic();
     }
 
     /** Returns the column that gives it its type. What a function computes counts as a column without a name. */

@@ -8,7 +8,6 @@ import io.lightraft.jdbc.syntax.Syntax;
 import io.lightraft.jdbc.syntax.SyntaxTree;
 import io.lightraft.jdbc.value.DeclaredType;
 import java.sql.SQLException;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -18,8 +17,7 @@ final class SqliteRules implements DialectRules {
     private final SyntaxTree tree;
     private final Rewriter out;
 
-    /** The casts of a constant to the type of its column. SQLite would cast '2026-03-01' to the number 2026. */
-    private final IdentityHashMap<Syntax, Expression> droppedCasts = new IdentityHashMap<>();
+    final Terms terms = new Terms();
 
     SqliteRules(SyntaxTree tree, Names names, TableColumn.Catalog catalog, Rewriter out) throws SQLException {
         this.tree = tree;
@@ -33,23 +31,17 @@ final class SqliteRules implements DialectRules {
                     .column()
                     .type();
             if (met.hasTextFormOf(DeclaredType.of(cast.type()))) {
-                droppedCasts.put(cast, cast.value());
+                // SQLite would cast '2026-03-01' to the number 2026.
+                terms.put(cast, new Term.Operand(cast.value()));
             }
         }
     }
 
     @Override
-    public Sent sent(Expression value) {
-        return new Sent.As(droppedCasts.getOrDefault(value, value));
-    }
-
-    @Override
     public void write(Syntax node) throws SQLException {
         QueryColumns.keepLabels(node, tree, out);
-        Expression constant = droppedCasts.get(node);
-        if (constant != null) {
-            out.replace(node, out.sql(constant));
-        } else if (!TypedSql.isRecreated(tree)) {
+        terms.print(node, out);
+        if (!TypedSql.isRecreated(tree)) {
             QueryColumns.fixRandomValues(node, out);
         }
     }

@@ -2,7 +2,7 @@ package io.lightraft.jdbc.text;
 
 import io.lightraft.jdbc.syntax.Conversion;
 import io.lightraft.jdbc.syntax.Expression;
-import io.lightraft.jdbc.text.Sent.Computed;
+import io.lightraft.jdbc.text.ValueSources.Computed;
 import io.lightraft.jdbc.text.ValueSources.Constant;
 import io.lightraft.jdbc.text.ValueSources.FromColumn;
 import io.lightraft.jdbc.text.ValueSources.Source;
@@ -18,15 +18,15 @@ final class StoredValues {
 
     private final ValueSources sources;
     private final Constants constants;
-    private final Edits edits;
+    private final Printer printer;
 
     /** What to make of each stored expression and query. */
     private final List<Runnable> results = new ArrayList<>();
 
-    StoredValues(ValueSources sources, Constants constants, Edits edits) {
+    StoredValues(ValueSources sources, Constants constants, Printer printer) {
         this.sources = sources;
         this.constants = constants;
-        this.edits = edits;
+        this.printer = printer;
     }
 
     /** Call this first, so that the column has the say over a constant that it may get. */
@@ -37,10 +37,10 @@ final class StoredValues {
                 constants.convert(constant.get(), new ValueTarget(stored.column(), ValueUse.STORED));
             } else {
                 Set<Source> values = sources.of(stored.value());
-                Conversion conversion = sources.rules.givesForm(stored.value())
+                Conversion conversion = sources.terms.hasStoredForm(stored.value())
                         ? constants.convertAll(values, new ValueTarget(stored.column(), ValueUse.PASSED_ON))
                         : conversion(values, stored.column());
-                results.add(() -> edits.convert(stored.value(), conversion));
+                results.add(() -> printer.convert(stored.value(), conversion));
             }
         }
         for (Writes.StoredQuery stored : writes.queries) {
@@ -50,7 +50,7 @@ final class StoredValues {
                 boolean isKnown = row.size() == stored.columns().size(); // otherwise a star has hidden the positions
                 conversions.add(conversion(isKnown ? row.get(conversions.size()) : ValueSources.COMPUTED, column));
             }
-            results.add(() -> edits.convertColumns(stored.query(), conversions));
+            results.add(() -> printer.convertColumns(stored.query(), conversions));
         }
     }
 

@@ -38,18 +38,22 @@ final class TypedComparisons {
     private final ValueSources sources;
     private final Constants constants;
     private final IndexedExpressions indexed;
-    private final Edits edits;
+    private final Printer printer;
     private final Relations relations;
     private final boolean writesMillis;
 
     TypedComparisons(
-            ValueSources sources, Constants constants, IndexedExpressions indexed, Edits edits, boolean writesMillis) {
+            ValueSources sources,
+            Constants constants,
+            IndexedExpressions indexed,
+            Printer printer,
+            boolean writesMillis) {
         this.sources = sources;
         this.constants = constants;
         this.indexed = indexed;
-        this.edits = edits;
+        this.printer = printer;
         this.writesMillis = writesMillis;
-        relations = new Relations(edits.out, sources, constants, writesMillis);
+        relations = new Relations(printer.out, sources, constants, writesMillis);
     }
 
     /** @param namesIndex whether it is in the target of an upsert, which must repeat the condition of an index */
@@ -60,7 +64,7 @@ final class TypedComparisons {
                 Side side = sources.side(comparison.left());
                 Optional<TableColumn> truth =
                         side.column().filter(column -> column.type().isBoolean());
-                edits.convertOperand(comparison.whole(), side.value(), convertConstants(side, truth));
+                printer.convertOperand(comparison.whole(), side.value(), convertConstants(side, truth));
             }
             return;
         }
@@ -91,7 +95,8 @@ final class TypedComparisons {
     }
 
     private boolean hasOneForm(Expression value) {
-        return sources.sentAs(value)
+        return sources.terms
+                .expression(value)
                 .filter(sent -> ValueSources.isConstant(sent)
                         ? sources.kindOf(sent) == ParameterKind.OTHER
                         : sent instanceof Literal)
@@ -125,8 +130,8 @@ final class TypedComparisons {
             // A row has each of its values at most three times, and a name in it may have an index.
             boolean mayRepeat = isRow
                     ? sources.subquery(value).isEmpty()
-                            && !edits.out.traits(value).isVolatile()
-                    : edits.out.fragment(value).isRepeatable();
+                            && !printer.out.traits(value).isVolatile()
+                    : printer.out.fragment(value).isRepeatable();
             if (!mayRepeat) {
                 return false;
             }
@@ -158,7 +163,7 @@ final class TypedComparisons {
     /** An index that was created with the option has the rewritten comparison. */
     private void repeatRewrittenIndex(Comparison comparison, String table, String rewritten) throws SQLException {
         if (indexed.containsPrinted(table, rewritten)) {
-            edits.replace(comparison.whole(), rewritten);
+            printer.replace(comparison.whole(), rewritten);
         }
     }
 
@@ -167,7 +172,7 @@ final class TypedComparisons {
         for (int i = 0; i < left.size(); i++) {
             List<Side> position = at(i, left, others);
             for (int row = 0; row < position.size(); row++) {
-                edits.convertOperand(comparison.whole(), position.get(row).value(), conversion(row, position));
+                printer.convertOperand(comparison.whole(), position.get(row).value(), conversion(row, position));
             }
         }
         List<List<Relation>> pairs = pairs(comparison, left, others);
@@ -177,19 +182,19 @@ final class TypedComparisons {
         // The tree doesn't show the SQL of a side that the dialect computes.
         boolean isComputed = Stream.concat(Stream.of(left), others.stream())
                 .flatMap(List::stream)
-                .anyMatch(side -> side.sent() instanceof Sent.Computed);
-        edits.add(comparison.whole(), () -> {
-            if (isComputed && indexed.containsPrinted(table, edits.out.sql(comparison.whole()))) {
+                .anyMatch(side -> side.term() instanceof Term.Computed);
+        printer.add(comparison.whole(), () -> {
+            if (isComputed && indexed.containsPrinted(table, printer.out.sql(comparison.whole()))) {
                 return;
             } else if (comparison.form() != Form.CASE) {
-                edits.out.replace(comparison.whole(), joined(comparison, left, others, pairs));
+                printer.out.replace(comparison.whole(), joined(comparison, left, others, pairs));
                 return;
             }
             for (int i = 0; i < pairs.size(); i++) {
-                edits.out.replace(
+                printer.out.replace(
                         comparison.others().get(i), pairs.get(i).get(0).sql("="));
             }
-            edits.out.replace(comparison.left(), "");
+            printer.out.replace(comparison.left(), "");
         });
     }
 
@@ -314,12 +319,12 @@ final class TypedComparisons {
             List<Conversion> ofRow = conversions.get(row);
             Optional<Subquery> subquery = sources.subquery(value);
             if (subquery.isPresent()) {
-                edits.convertColumns(subquery.get().query(), ofRow);
+                printer.convertColumns(subquery.get().query(), ofRow);
             } else if (row > 0 && comparison.form() == Form.IN_QUERY) {
-                edits.convertOperand(comparison.whole(), value, QueryColumns.ofRows(ofRow));
+                printer.convertOperand(comparison.whole(), value, QueryColumns.ofRows(ofRow));
             } else {
                 for (int i = 0; i < ofRow.size(); i++) {
-                    edits.convertOperand(
+                    printer.convertOperand(
                             comparison.whole(), rows.get(row).get(i).value(), ofRow.get(i));
                 }
             }
@@ -328,12 +333,12 @@ final class TypedComparisons {
 
     /** Lets SQLite list the spellings of the times in a list. The value that is looked up keeps its index. */
     private void spellInSql(Comparison lookup, DeclaredType type) {
-        edits.add(lookup.whole(), () -> {
+        printer.add(lookup.whole(), () -> {
             StringJoiner times = new StringJoiner("), (", "(SELECT column1 AS value_ FROM (VALUES (", ")))");
             for (Expression time : lookup.others()) {
-                times.add(edits.out.sql(time));
+                times.add(printer.out.sql(time));
             }
-            edits.out.replace(lookup.list(), TimeSql.all(times.toString(), type));
+            printer.out.replace(lookup.list(), TimeSql.all(times.toString(), type));
         });
     }
 

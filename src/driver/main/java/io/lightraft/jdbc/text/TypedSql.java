@@ -133,8 +133,8 @@ public record TypedSql(ParsedSql sql, List<Parameter> parameters) {
         }
         Names names = catalog.names(tree);
         Rewriter out = new Rewriter(tree, names);
-        return new Pass(tree, names, out, new SqliteRules(tree, names, catalog, out))
-                .withForms(kinds, catalog, dateTimes);
+        SqliteRules rules = new SqliteRules(tree, names, catalog, out);
+        return new Pass(tree, names, rules.terms, out, rules).withForms(kinds, catalog, dateTimes);
     }
 
     /** Whether it is created again whenever its table is rebuilt. Most rewritings would grow each time. */

@@ -20,7 +20,6 @@ import io.lightraft.jdbc.syntax.Syntax;
 import io.lightraft.jdbc.syntax.Syntax.Item;
 import io.lightraft.jdbc.syntax.Syntax.Query;
 import io.lightraft.jdbc.syntax.SyntaxTree;
-import io.lightraft.jdbc.text.Sent.Computed;
 import io.lightraft.jdbc.value.DeclaredType;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -47,9 +46,12 @@ final class ValueSources {
     /** A parameter or a literal. */
     record Constant(Expression value) implements Source {}
 
-    static final Set<Source> COMPUTED = Set.of(Sent.UNTYPED);
+    /** @param type nameless unless the forms of columns have a rule for it */
+    record Computed(DeclaredType type) implements Source {}
 
-    final DialectRules rules;
+    static final Set<Source> COMPUTED = Set.of(new Computed(Term.UNTYPED));
+
+    final Terms terms;
     private final Names names;
     private final SyntaxTree tree;
     private final TableColumn.Catalog catalog;
@@ -69,52 +71,32 @@ final class ValueSources {
 
     /** @param parameters may be empty if their values are not known */
     ValueSources(
-            SyntaxTree tree,
-            Names names,
-            DialectRules rules,
-            TableColumn.Catalog catalog,
-            List<ParameterKind> parameters) {
+            SyntaxTree tree, Names names, Terms terms, TableColumn.Catalog catalog, List<ParameterKind> parameters) {
         this.tree = tree;
         this.catalog = catalog;
         this.parameters = parameters;
         this.names = names;
-        this.rules = rules;
+        this.terms = terms;
     }
 
     /** For a text that is sent or stored as it is. */
     static ValueSources asWritten(SyntaxTree tree, Names names, TableColumn.Catalog catalog) {
-        return new ValueSources(tree, names, DialectRules.NONE, catalog, List.of());
-    }
-
-    /** Returns the expression that is printed for a value, unless the dialect computes it. */
-    Optional<Expression> sentAs(Expression value) {
-        return rules.sent(value) instanceof Sent.As as ? Optional.of(as.value()) : Optional.empty();
-    }
-
-    /** Like {@link DialectRules#sent}, without any parentheses. */
-    private Sent bare(Expression value) {
-        Sent sent = rules.sent(value);
-        while (sent instanceof Sent.As as
-                && as.value() instanceof Row row
-                && row.items().size() == 1) {
-            sent = rules.sent(row.items().get(0));
-        }
-        return sent;
+        return new ValueSources(tree, names, new Terms(), catalog, List.of());
     }
 
     /** Returns the parameter, text or number that a value is sent as. */
     Optional<Expression> constant(Expression value) {
-        return sentAs(value).filter(ValueSources::isConstant);
+        return terms.expression(value).filter(ValueSources::isConstant);
     }
 
     Optional<Subquery> subquery(Expression value) {
-        return bare(value) instanceof Sent.As as && as.value() instanceof Subquery rows
+        return terms.bare(value) instanceof Term.Written written && written.value() instanceof Subquery rows
                 ? Optional.of(rows)
                 : Optional.empty();
     }
 
     boolean isName(Expression value) {
-        return sentAs(value).filter(Reference.class::isInstance).isPresent();
+        return terms.expression(value).filter(Reference.class::isInstance).isPresent();
     }
 
     /** Whether it is a parameter, a text or a number. */
@@ -136,11 +118,19 @@ final class ValueSources {
         if (sources == null) {
             known.put(value, Set.of()); // for a recursive query
             nesting.descend(1);
-            Sent sent = bare(value);
-            sources = sent instanceof Sent.As as ? ofOwn(as.value()) : Set.of((Computed) sent);
+            sources = of(terms.bare(value));
             nesting.descend(-1);
             known.put(value, sources);
         }
+        return sources;
+    }
+
+    private Set<Source> of(Term term) throws SQLException {
+        if (!(term instanceof Term.Computed computed)) {
+            return ofOwn(Terms.expression(term).orElseThrow());
+        }
+        Set<Source> sources = new LinkedHashSet<>(List.of(new Computed(computed.type())));
+        sources.addAll(ofAny(computed.passedOn()));
         return sources;
     }
 
@@ -174,7 +164,7 @@ final class ValueSources {
         return decimalIf(value instanceof Binary operation
                 && operation.isArithmetic()
                 && !operation.operator().equals("%")
-                && (isDecimal(operation.right()) || isDecimal(operation.left()) || rules.keepsFraction(operation)));
+                && (isDecimal(operation.right()) || isDecimal(operation.left()) || terms.keepsFraction(operation)));
     }
 
     private static Set<Source> computed(String type) {
@@ -182,7 +172,7 @@ final class ValueSources {
     }
 
     private static Set<Source> decimalIf(boolean isDecimal) {
-        return Set.of(Sent.decimalIf(isDecimal));
+        return isDecimal ? Set.of(new Computed(Term.DECIMAL)) : COMPUTED;
     }
 
     private Set<Source> ofAny(List<Expression> choices) throws SQLException {
@@ -199,11 +189,11 @@ final class ValueSources {
         if (!choices.isEmpty()) {
             Set<Source> sources = ofAny(choices);
             Expression last = arguments.get(arguments.size() - 1);
-            Expression other = sentAs(last).orElse(last);
+            Optional<Expression> other = terms.expression(last);
             for (Source source : call.function().equals("NULLIF") ? sources : Set.<Source>of()) {
-                if (other instanceof Literal text) {
+                if (other.orElse(null) instanceof Literal text) {
                     dropped.put(source, text.value());
-                } else if (!isConstant(other)) {
+                } else if (other.filter(ValueSources::isConstant).isEmpty()) {
                     comparedToo.add(source);
                 }
             }
@@ -260,7 +250,7 @@ final class ValueSources {
     List<Set<Source>> ofQuery(Syntax query) throws SQLException {
         List<Set<Source>> row = new ArrayList<>();
         for (Names.Column column : names.columns(query)) {
-            boolean isCast = query instanceof Query rows && rules.castsColumn(rows, row.size());
+            boolean isCast = query instanceof Query rows && terms.castsColumn(rows, row.size());
             row.add(isCast ? COMPUTED : of(column));
         }
         return row;
@@ -271,19 +261,20 @@ final class ValueSources {
         Optional<Subquery> rows = subquery(value);
         if (rows.isPresent()) {
             return ofQuery(rows.get().query()).stream()
-                    .map(column -> new Side(value, rules.sent(value), column))
+                    .map(column -> new Side(value, terms.of(value), column))
                     .toList();
         }
         List<Side> sides = new ArrayList<>();
-        for (Expression item :
-                bare(value) instanceof Sent.As as && as.value() instanceof Row row ? row.items() : List.of(value)) {
+        for (Expression item : terms.bare(value) instanceof Term.Written written && written.value() instanceof Row row
+                ? row.items()
+                : List.of(value)) {
             sides.add(side(item));
         }
         return sides;
     }
 
     Side side(Expression value) throws SQLException {
-        return new Side(value, rules.sent(value), of(value));
+        return new Side(value, terms.of(value), of(value));
     }
 
     /** Whether a value is a decimal to a database that has the type. SQLite may hold it as an integer. */

@@ -16,24 +16,22 @@ import java.util.Map;
 
 /**
  * Prints a statement in one walk from the inside out, so that each change sees the output of those within its node. A
- * node gets the rule of its dialect, its own edits, its implicit cast, and then the form of its column.
+ * node gets its term, its edits, its implicit casts, and then the form of its column.
  */
-final class Edits {
-
-    interface Edit {
-        void apply() throws SQLException;
-    }
+public final class Printer {
 
     final Rewriter out;
     private final SyntaxTree tree;
+    private final Terms terms;
     private final IdentityHashMap<Syntax, List<Edit>> edits = new IdentityHashMap<>();
     private final IdentityHashMap<Syntax, List<Edit>> conversions = new IdentityHashMap<>();
 
     /** By place, because a literal that a cast results in is no node of the tree. */
     private final Map<Span, String> constants = new HashMap<>();
 
-    Edits(SyntaxTree tree, Rewriter out) {
+    public Printer(SyntaxTree tree, Terms terms, Rewriter out) {
         this.tree = tree;
+        this.terms = terms;
         this.out = out;
     }
 
@@ -66,13 +64,16 @@ final class Edits {
     }
 
     /** Returns the changed text. */
-    String print(DialectRules rules) throws SQLException {
+    public String print(DialectRules rules) throws SQLException {
         for (Syntax node : tree.nodes()) {
             rules.write(node);
             if (edits.containsKey(node) && !out.hasLostChildren(node)) {
                 apply(edits, node);
             }
-            rules.cast(node);
+            terms.printCasts(node, out);
+            if (node instanceof Query query) {
+                rules.enclose(query);
+            }
             String constant = node instanceof Expression ? constants.get(node.span()) : null;
             if (constant != null) {
                 out.replace(node, constant);
