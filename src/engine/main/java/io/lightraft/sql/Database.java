@@ -13,6 +13,7 @@ import io.lightraft.sql.api.ResultSink;
 import io.lightraft.sql.api.WriteOptions;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.Settings;
+import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.feed.read.ChangeFeed;
@@ -23,6 +24,7 @@ import io.lightraft.sql.plan.QueuedStatement;
 import io.lightraft.sql.plan.RequestKey;
 import io.lightraft.sql.plan.Situation;
 import io.lightraft.sql.plan.StatementPlan;
+import io.lightraft.sql.schema.SqlDialect;
 import io.lightraft.sql.transaction.TransactionClient;
 import io.lightraft.sql.transaction.TransactionLimits;
 import java.io.IOException;
@@ -125,6 +127,25 @@ public final class Database implements SqlEngine {
         return feed.changeFeed();
     }
 
+    /** Returns the settings that a session begins with. A database for PostgreSQL relies on its foreign keys. */
+    public Settings defaultSettings() {
+        Settings ofCluster = readers.limits().settings();
+        boolean enforces = ofCluster.has(Setting.FOREIGN_KEYS)
+                || readers.analyzer().schema().catalog().dialect() == SqlDialect.POSTGRESQL;
+        return ofCluster.with(Setting.FOREIGN_KEYS, enforces);
+    }
+
+    /** Waits until the node serves clients. A log entry knows only the cluster's settings, so other defaults travel with it. */
+    private void admit(Session session, ReadOptions options) {
+        commands.admit(options.timeout());
+        if (session.hasNoSettings()) {
+            Settings defaults = defaultSettings();
+            if (!defaults.equals(readers.limits().settings())) {
+                session.beginWith(defaults);
+            }
+        }
+    }
+
     @Override
     public void close(Session session) {
         transactions.close(session);
@@ -134,7 +155,7 @@ public final class Database implements SqlEngine {
     @Override
     public void run(Session session, Statement given, ReadOptions options, ResultSink sink) throws IOException {
         List<ParsedStatement> statements = ParsedStatement.parse(given);
-        commands.admit(options.timeout());
+        admit(session, options);
         if (statements.isEmpty()) {
             sink.nothing();
             return;
@@ -174,7 +195,7 @@ public final class Database implements SqlEngine {
     @Override
     public void runQueued(Session session, Collection<QueuedStatement> queue, ReadOptions options, ResultSink sink)
             throws IOException {
-        commands.admit(options.timeout());
+        admit(session, options);
         StatementPlan plan = StatementPlan.ofQueue(queue, statement -> statement.within(readers.limits()));
         RequestKey key = session.keyFor(plan.statements().get(0));
         if (key == null) {
@@ -195,7 +216,7 @@ public final class Database implements SqlEngine {
 
     @Override
     public void query(Session session, ParsedRequest request, ReadOptions options, ResultSink sink) throws IOException {
-        List<List<ParsedStatement>> strings = admit(request, options);
+        List<List<ParsedStatement>> strings = admit(session, request, options);
         if (!strings.isEmpty()) {
             runPlan(session, StatementPlan.ofQuery(strings), options, sink);
         }
@@ -221,7 +242,7 @@ public final class Database implements SqlEngine {
             throw new ReplicaException.Rejected("this user may only read. Nothing was done.");
         }
         ReadOptions reading = new ReadOptions(ReadLevel.LINEARIZABLE, null, options.timeout(), options.endsWork());
-        List<List<ParsedStatement>> strings = admit(request, reading);
+        List<List<ParsedStatement>> strings = admit(session, request, reading);
         if (strings.isEmpty()) {
             return Outcome.DONE;
         }
@@ -255,13 +276,13 @@ public final class Database implements SqlEngine {
 
     @Override
     public Description describe(Session session, ParsedStatement statement, ReadOptions options) throws IOException {
-        commands.admit(options.timeout());
+        admit(session, options);
         ParsedStatement checked = checks.checked(reads.call(session, options), statement.within(readers.limits()));
         return descriptions.of(session, checked, options);
     }
 
-    private List<List<ParsedStatement>> admit(ParsedRequest request, ReadOptions options) {
-        commands.admit(options.timeout());
+    private List<List<ParsedStatement>> admit(Session session, ParsedRequest request, ReadOptions options) {
+        admit(session, options);
         List<List<ParsedStatement>> strings = new ArrayList<>();
         for (List<ParsedStatement> string : request.strings()) {
             strings.add(admitted(string));

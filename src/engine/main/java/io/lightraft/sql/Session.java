@@ -80,8 +80,17 @@ public final class Session {
 
     /** Creates a session that begins with the given settings instead of the cluster's. */
     public Session(Settings settings) {
-        this.settings = settings;
-        foreignKeysByDefault = settings.has(Setting.FOREIGN_KEYS);
+        beginWith(settings);
+    }
+
+    /** Whether the session follows the cluster's settings, and is free to begin with others. */
+    boolean hasNoSettings() {
+        return settings == null && !isInTransaction();
+    }
+
+    void beginWith(Settings defaults) {
+        settings = defaults;
+        foreignKeysByDefault = defaults.has(Setting.FOREIGN_KEYS);
     }
 
     /** What a session keeps between transactions. Another node can continue the session from it. */
@@ -316,7 +325,10 @@ public final class Session {
             return;
         }
         boolean on = statement.text().on();
-        Settings before = settings == null ? ofCluster : settings;
+        if (settings == null) {
+            beginWith(ofCluster);
+        }
+        Settings before = Objects.requireNonNull(settings);
         // Switching foreign keys off and on again only restores the default. It doesn't count as asking for them.
         boolean asksForForeignKeys = setting == Setting.FOREIGN_KEYS && on && before.has(setting);
         if (asksForForeignKeys) {
@@ -326,8 +338,8 @@ public final class Session {
     }
 
     /** Whether foreign keys are on although the session has not asked for them. */
-    boolean hasForeignKeysByDefault() {
-        return foreignKeysByDefault && settings != null && settings.has(Setting.FOREIGN_KEYS);
+    boolean hasForeignKeysByDefault(Settings ofCluster) {
+        return (settings == null || foreignKeysByDefault) && settings(ofCluster).has(Setting.FOREIGN_KEYS);
     }
 
     /**

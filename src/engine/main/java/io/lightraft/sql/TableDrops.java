@@ -12,7 +12,7 @@ import java.util.OptionalInt;
 import java.util.function.Supplier;
 
 /**
- * Keeps DROP TABLE from cascading in a session that has foreign keys on without asking, as libSQL's clients do.
+ * Keeps DROP TABLE from cascading in a session that has foreign keys on without asking.
  * Migrations expect SQLite's default, which is off, and drop a table after copying it. With foreign keys on, that would
  * also delete the rows that refer to it. So the DROP is sent in a way that leaves other tables alone:
  *
@@ -64,9 +64,7 @@ final class TableDrops {
 
     /** Whether a statement is a DROP TABLE that must ignore foreign keys. It is sent alone if possible. */
     boolean ignoresForeignKeys(Session session, ParsedStatement statement) {
-        return session.hasForeignKeysByDefault()
-                && statement.dropsTable()
-                && !ofCluster.get().has(Setting.FOREIGN_KEYS);
+        return statement.dropsTable() && session.hasForeignKeysByDefault(ofCluster.get());
     }
 
     OutgoingStatements toLog(Session session, List<ParsedStatement> parsed) {

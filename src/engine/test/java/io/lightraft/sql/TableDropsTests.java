@@ -168,11 +168,11 @@ class TableDropsTests {
     }
 
     @Test
-    void areSqlitesWhereTheClusterHasForeignKeysOn() throws IOException {
+    void leaveChildrenAloneWhereTheClusterHasForeignKeysOn() throws IOException {
         node.close();
         open(ClusterLimits.DEFAULT.withForeignKeys(true));
         run("DROP TABLE p");
-        assertThat(run("SELECT count(*) FROM c")).contains("row [0]");
+        assertThat(run("SELECT count(*) FROM c")).contains("row [3]");
     }
 
     /** The transaction may reach its limit at any of the statements that are sent for a DROP. */

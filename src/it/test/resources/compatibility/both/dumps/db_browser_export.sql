@@ -1,4 +1,5 @@
 -- An export by DB Browser: IF NOT EXISTS, rows of a table in one INSERT, tables by name rather than by need.
+PRAGMA foreign_keys = OFF;
 BEGIN TRANSACTION;
 DROP TABLE IF EXISTS "album";
 CREATE TABLE IF NOT EXISTS "album" (

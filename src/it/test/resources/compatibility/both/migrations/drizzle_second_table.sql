@@ -1,4 +1,4 @@
--- Drizzle switches the keys on again after the first of two tables: dropping the second deletes rows, in SQLite as well.
+-- Drizzle switches the keys on again after the first of two tables: that only restores the default, so no row is lost.
 CREATE TABLE `trips` (`id` integer PRIMARY KEY NOT NULL, `name` text);
 CREATE TABLE `legs` (`id` integer PRIMARY KEY NOT NULL, `trip_id` integer REFERENCES `trips`(`id`) ON DELETE cascade);
 INSERT INTO `trips` VALUES (1, 'north'), (2, 'south');

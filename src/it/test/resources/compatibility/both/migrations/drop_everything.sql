@@ -1,4 +1,5 @@
 -- "Fresh": every table goes, whatever refers to it, and is made again.
+PRAGMA foreign_keys = OFF;
 CREATE TABLE a(id INTEGER PRIMARY KEY, b REFERENCES b(id));
 CREATE TABLE b(id INTEGER PRIMARY KEY, a REFERENCES a(id));
 INSERT INTO a VALUES(1,1);

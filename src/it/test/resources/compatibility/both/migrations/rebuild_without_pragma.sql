@@ -1,4 +1,4 @@
--- People who never heard of foreign_keys: it is off in SQLite, so nothing happens to the children.
+-- People who never heard of foreign_keys: DROP TABLE keeps the children, and DELETE cascades.
 CREATE TABLE shelf(id INTEGER PRIMARY KEY, label TEXT);
 CREATE TABLE book(id INTEGER PRIMARY KEY, shelf_id INTEGER REFERENCES shelf(id) ON DELETE CASCADE, title TEXT);
 INSERT INTO shelf VALUES(1,'novels'),(2,'maps');

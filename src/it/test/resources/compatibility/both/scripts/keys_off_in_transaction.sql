@@ -1,4 +1,5 @@
 -- foreign_keys does nothing within a transaction, whichever way.
+PRAGMA foreign_keys = OFF;
 CREATE TABLE a(id INTEGER PRIMARY KEY);
 CREATE TABLE b(a INTEGER REFERENCES a(id) ON DELETE CASCADE);
 INSERT INTO a VALUES(1),(2);

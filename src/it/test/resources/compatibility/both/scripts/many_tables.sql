@@ -1,4 +1,5 @@
 -- A schema of many tables, as a business has it.
+PRAGMA foreign_keys = OFF;
 CREATE TABLE "t000"(id INTEGER PRIMARY KEY, other INTEGER REFERENCES "t003"(id), name TEXT);
 CREATE INDEX "t000_other" ON "t000"(other);
 INSERT INTO "t000"(name) VALUES('first');

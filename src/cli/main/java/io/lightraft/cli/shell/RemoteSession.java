@@ -41,6 +41,9 @@ final class RemoteSession {
     private final ClusterConnection connection;
     private final Supplier<ReadOptions> options;
     private Settings settings;
+    /** See {@link Session.State}. */
+    private boolean foreignKeysByDefault;
+
     private long lastInsertRowid;
     private long changes;
     /** The client that opened {@link #stream}. Another node or login means another client. */
@@ -55,6 +58,7 @@ final class RemoteSession {
         this.connection = connection;
         this.options = options;
         this.settings = settings;
+        foreignKeysByDefault = settings.has(Setting.FOREIGN_KEYS);
     }
 
     /**
@@ -142,7 +146,7 @@ final class RemoteSession {
             return;
         }
         try {
-            baton = PortableBaton.of(new Session.State(lastInsertRowid, changes, settings, false));
+            baton = PortableBaton.of(new Session.State(lastInsertRowid, changes, settings, foreignKeysByDefault));
             if (execute(List.of()).inTransaction()) { // a node that doesn't report the state of transactions
                 throw new RequestFailure(
                         RequestFailure.Kind.REFUSED,
@@ -160,6 +164,9 @@ final class RemoteSession {
         boolean ignoredBySqlite = setting == Setting.FOREIGN_KEYS && inTransaction;
         boolean endsWithTransaction = setting == Setting.DEFER_FOREIGN_KEYS;
         if (setting != null && !endsWithTransaction && !ignoredBySqlite) {
+            if (setting == Setting.FOREIGN_KEYS && text.on() && settings.has(setting)) {
+                foreignKeysByDefault = false;
+            }
             settings = settings.with(setting, text.on());
         }
         Long rowid = reply.insertedRowid();

@@ -82,7 +82,7 @@ public final class Importer {
             long bytes = pack(upload, packed, sql, limits);
             plan.notes().addAll(node.diskSpace().check(node.directory(), COPIES_ON_DISK * bytes, Files.size(packed)));
             if (!options.dryRun) {
-                commit(packed, bytes, options.settings(limits.settings()));
+                commit(packed, bytes, options.settings(node.database().defaultSettings()));
             }
             return plan.result(options.dryRun);
         } catch (ImportException | SqlFailure e) {
@@ -118,7 +118,8 @@ public final class Importer {
         if (Files.size(upload) == 0) {
             throw new ImportException("the file is empty");
         }
-        boolean checksForeignKeys = options.settings(limits.settings()).has(Setting.FOREIGN_KEYS);
+        boolean checksForeignKeys =
+                options.settings(node.database().defaultSettings()).has(Setting.FOREIGN_KEYS);
         FileFormat format = FileFormat.of(upload);
         if (format == FileFormat.SQLITE || "sqlite".equals(options.format)) {
             new SqliteImport(sql, options, plan, rows).run(upload, checksForeignKeys);

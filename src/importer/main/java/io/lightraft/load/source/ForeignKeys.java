@@ -68,8 +68,6 @@ final class ForeignKeys {
             }
             constraints.add("CONSTRAINT " + quoted(key.name()) + " FOREIGN KEY" + SchemaWriter.names(key.columns())
                     + " REFERENCES " + quoted(key.parent()) + SchemaWriter.names(key.parentColumns()) + key.actions());
-            report.advise(
-                    "Foreign keys and their actions are on for JDBC and libSQL's clients. For HTTP and nc, set the cluster's foreignKeys: POST {\"foreignKeys\":true} to /admin/settings.");
             if (parent == null) {
                 report.remark(
                         table.name() + "." + String.join("+", key.columns()),

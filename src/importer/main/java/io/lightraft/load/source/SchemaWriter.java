@@ -9,6 +9,7 @@ import io.lightraft.load.source.SourceTable.Index;
 import io.lightraft.load.source.SourceTable.Part;
 import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.connection.SqliteConnections;
+import io.lightraft.sql.schema.SqlDialect;
 import io.lightraft.sql.text.Token;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -173,7 +174,8 @@ final class SchemaWriter {
     }
 
     private static String createTable(SourceTable table, List<String> parts) {
-        return "CREATE TABLE " + quoted(table.name()) + "(\n  " + String.join(",\n  ", parts) + "\n)";
+        return "CREATE TABLE " + quoted(table.name()) + " " + SqlDialect.IMPORT_MARK + " (\n  "
+                + String.join(",\n  ", parts) + "\n)";
     }
 
     private static String nameAndType(SourceTable table, Column column) {

@@ -27,18 +27,18 @@ class ClusterSettingsTests {
     @Test
     void aNodeWhoseFileSaidSomethingElseAtTheFirstStartTakesTheSettingsOfTheOthers() throws Exception {
         try (GrowingCluster cluster = new GrowingCluster(directory)) {
-            cluster.writeToml(0, 3, "foreignKeys = true\n");
-            cluster.writeToml(1, 3, "foreignKeys = true\n");
+            cluster.writeToml(0, 3, "foreignKeys = false\n");
+            cluster.writeToml(1, 3, "foreignKeys = false\n");
             cluster.writeToml(2, 3);
             cluster.start(0, 1, 2);
             await().atMost(GrowingCluster.TIMEOUT)
                     .untilAsserted(() -> assertThat(cluster.http(2)
                                     .query("PRAGMA foreign_keys", "&level=none")
                                     .text())
-                            .contains("[[1]]"));
+                            .contains("[[0]]"));
             cluster.awaitVoters(0, 1, 2);
             for (int node = 0; node < 3; node++) {
-                assertThat(cluster.http(node).rows("PRAGMA foreign_keys")).containsExactly("1");
+                assertThat(cluster.http(node).rows("PRAGMA foreign_keys")).containsExactly("0");
             }
         }
     }
@@ -52,7 +52,7 @@ class ClusterSettingsTests {
             assertThat(settings(cluster, other, "GET", "")).contains("\"statementBytes\":33554432");
 
             assertThat(settings(cluster, other, "POST", "{\"statementBytes\":5000}"))
-                    .contains("\"statementBytes\":5000", "\"foreignKeys\":0");
+                    .contains("\"statementBytes\":5000", "\"foreignKeys\":1");
 
             cluster.awaitSameIndex();
             for (int node = 0; node < 3; node++) {

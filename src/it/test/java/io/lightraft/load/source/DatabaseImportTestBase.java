@@ -265,7 +265,6 @@ abstract class DatabaseImportTestBase {
         assertThat(remarksOn("t.weight", report)).contains("Read them as float");
         assertThat(remarksOn("t.name", report)).contains("LIKE");
         assertThat(remarksOn("t.boss", report)).isEmpty();
-        assertThat(report).contains("foreignKeys");
     }
 
     @Test

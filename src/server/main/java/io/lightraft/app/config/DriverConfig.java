@@ -25,7 +25,7 @@ public record DriverConfig(
         String name, String pathPrefix, @Range(min = 0) int minFreeBytes, boolean foreignKeys) {
 
     /** The defaults. The free space is enough for two segments of the log, and for SQLite to go on for a while. */
-    static final DriverConfig DEFAULT = new DriverConfig("", "", 64 << 20, false);
+    static final DriverConfig DEFAULT = new DriverConfig("", "", 64 << 20, true);
 
     /** Returns the defaults with the given path prefix. */
     public static DriverConfig in(Path pathPrefix) {

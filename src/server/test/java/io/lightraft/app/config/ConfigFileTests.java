@@ -73,9 +73,9 @@ class ConfigFileTests {
     }
 
     @Test
-    void foreignKeysAreOffUnlessSwitchedOnAsInSqlite() {
+    void foreignKeysAreOnUnlessSwitchedOff() {
         assertThat(parse(CLUSTER + NODE_0 + DRIVER).initialLimits().foreignKeys())
-                .isFalse();
+                .isTrue();
         assertThat(parse(CLUSTER + NODE_0 + DRIVER + "foreignKeys = true\n")
                         .initialLimits()
                         .foreignKeys())

@@ -36,6 +36,9 @@ public final class SchemaCatalog {
     /** In lower case; null until it is needed. */
     private volatile @Nullable Set<String> words;
 
+    /** Null until it is needed. */
+    private volatile @Nullable SqlDialect dialect;
+
     private SchemaCatalog(List<SchemaObject> objects) {
         this.objects = List.copyOf(objects);
         for (SchemaObject object : objects) {
@@ -79,6 +82,16 @@ public final class SchemaCatalog {
             words = known;
         }
         return known.contains(AsciiCase.lower(name));
+    }
+
+    public SqlDialect dialect() {
+        SqlDialect known = dialect;
+        if (known == null) {
+            known = SqlDialect.ofTables(
+                    objects(SchemaObject.Type.TABLE).stream().map(SchemaObject::sql));
+            dialect = known;
+        }
+        return known;
     }
 
     /** Returns all objects in the order of their creation, including SQLite's and Lightraft's own. */
