@@ -311,6 +311,7 @@ paths:
           schema: { type: boolean }
           allowEmptyValue: true
           description: Stream progress lines before the result. An error after the first of them comes with status 200.
+        - { name: id, in: query, schema: { type: string }, description: Any text by which /db/cancel-import finds this import. }
         - $ref: "#/components/parameters/timeout"
       requestBody:
         required: true
@@ -360,6 +361,21 @@ paths:
           content:
             application/json:
               schema: { type: object, properties: { error: { type: string }, code: { type: string } } }
+
+  /db/cancel-import:
+    post:
+      tags: [Whole databases]
+      operationId: cancelImport
+      x-role: write
+      summary: Cancels an import that is running on this node.
+      parameters:
+        - { name: id, in: query, schema: { type: string }, description: The id that the import was given. }
+      responses:
+        "200":
+          description: If cancelled is true, nothing is imported. It is false if no such import is running, or all its rows have been sent to the log.
+          content:
+            application/json:
+              schema: { type: object, properties: { cancelled: { type: boolean } } }
 
   /admin/cluster:
     get:
@@ -788,6 +804,14 @@ paths:
         - name: timeout
           in: query
           schema: { type: string, default: 60s }
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                missing: { $ref: "#/components/schemas/NodeIds", description: "Nodes that are down, and are not waited for." }
+            example: { missing: [] }
       responses:
         "200":
           description: The content hash of each node.

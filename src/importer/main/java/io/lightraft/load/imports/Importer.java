@@ -22,6 +22,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
@@ -46,6 +47,13 @@ public final class Importer {
     private static final Pattern JSON_START =
             Pattern.compile(SPACE_AND_COMMENTS + "(" + OBJECT_START + "|" + ARRAY_START + ")");
 
+    private enum Stage {
+        CANCELLABLE,
+        CANCELLED,
+        /** The last rows have been handed to the log. */
+        SENT
+    }
+
     private final Loads node;
     private final ImportOptions options;
     private final ReadOptions reading;
@@ -53,7 +61,7 @@ public final class Importer {
     private final ImportPlan plan = new ImportPlan();
     private long nextProgress = System.nanoTime() + PROGRESS_NANOS;
     private boolean hasReported;
-    private volatile boolean cancelled;
+    private final AtomicReference<Stage> stage = new AtomicReference<>(Stage.CANCELLABLE);
 
     /** @param progress is told what is being done, about twice a second once the import takes that long */
     public Importer(Loads node, ImportOptions options, ReadOptions reading, Consumer<String> progress) {
@@ -63,9 +71,9 @@ public final class Importer {
         this.progress = progress;
     }
 
-    /** Ends the import, unless all its rows are in the log already. */
-    public void cancel() {
-        cancelled = true;
+    /** Ends the import, unless all its rows have been sent to the log already. Returns whether it does. */
+    public boolean cancel() {
+        return stage.compareAndExchange(Stage.CANCELLABLE, Stage.CANCELLED) != Stage.SENT;
     }
 
     /**
@@ -161,10 +169,14 @@ public final class Importer {
         return looksLikeJson || options.hasJsonExtension();
     }
 
-    private void report(String message) {
-        if (cancelled) {
+    private void checkNotCancelled() {
+        if (stage.get() == Stage.CANCELLED) {
             throw new ImportException("the import was cancelled");
         }
+    }
+
+    private void report(String message) {
+        checkNotCancelled();
         if (System.nanoTime() - nextProgress > 0) {
             nextProgress = System.nanoTime() + PROGRESS_NANOS;
             hasReported = true;
@@ -187,6 +199,10 @@ public final class Importer {
             report("sent " + 100 * sent / length + "% to the cluster");
             int count = super.read(buffer, offset, wanted);
             sent += Math.max(0, count);
+            if (sent == length) {
+                stage.compareAndSet(Stage.CANCELLABLE, Stage.SENT);
+                checkNotCancelled();
+            }
             if (count < 0 && hasReported) {
                 progress.accept("inserting the rows");
             }

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -217,11 +218,24 @@ class ExistingTableImportTests extends ImportTestBase {
     }
 
     @Test
+    void anImportWhoseRowsAreInTheLogCanNoLongerBeCancelled() throws IOException {
+        Importer importer =
+                new Importer(loads, ImportOptions.of(Map.of("table", "t")::get), ReadOptions.DEFAULT, message -> {});
+        List<Boolean> answers = new ArrayList<>();
+        node.onProposal = () -> answers.add(importer.cancel());
+
+        importer.run(Files.writeString(directory.resolve("late.csv"), "a\nx\n"));
+
+        assertThat(answers).containsOnly(false);
+        assertThat(rows("SELECT a FROM t")).isEqualTo("'x'");
+    }
+
+    @Test
     void aCancelledImportChangesNothing() throws IOException {
         Importer importer =
                 new Importer(loads, ImportOptions.of(Map.of("table", "t")::get), ReadOptions.DEFAULT, message -> {});
         Path file = Files.writeString(directory.resolve("cancelled.csv"), "a\nx\n");
-        importer.cancel();
+        assertThat(importer.cancel()).isTrue();
 
         assertThatThrownBy(() -> importer.run(file)).hasMessageContaining("cancelled");
         assertThat(rows("SELECT name FROM sqlite_schema")).isEmpty();

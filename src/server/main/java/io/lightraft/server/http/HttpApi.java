@@ -34,6 +34,7 @@ public final class HttpApi {
         SqlEndpoints sql = new SqlEndpoints(engine, new RequestBody(bodies), clients, backups.directory());
         NodeEndpoints nodes = new NodeEndpoints(status, engine);
         ReadyEndpoints ready = new ReadyEndpoints(status, engine);
+        RunningImports imports = new RunningImports();
         return List.of(
                 post("/db/execute*", UserRole.WRITE, SqlEndpoints.EXECUTE, sql::execute),
                 new Route(
@@ -50,12 +51,13 @@ public final class HttpApi {
                         "/db/import*",
                         UserRole.WRITE,
                         ImportEndpoint.PARAMETERS,
-                        new ImportEndpoint(loads, clients, false)),
+                        new ImportEndpoint(loads, clients, imports, false)),
                 post(
                         "/db/preview-import",
                         UserRole.WRITE,
                         ImportEndpoint.PARAMETERS,
-                        new ImportEndpoint(loads, clients, true)),
+                        new ImportEndpoint(loads, clients, imports, true)),
+                post("/db/cancel-import", UserRole.WRITE, RunningImports.PARAMETERS, imports),
                 get("/status*", UserRole.METRICS, NodeEndpoints.STATUS, nodes::status),
                 get("/nodes*", UserRole.METRICS, NodeEndpoints.NODES, nodes::nodes),
                 get("/leader*", UserRole.METRICS, NodeEndpoints.LEADER, nodes::leader),

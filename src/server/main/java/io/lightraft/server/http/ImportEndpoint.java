@@ -56,6 +56,7 @@ final class ImportEndpoint implements ApiHandler.Endpoint {
                     Parameter.text("key"),
                     Parameter.flag("ignore-unknown"),
                     PROGRESS,
+                    RunningImports.ID,
                     TIMEOUT)
             .and(ImportOptions.SESSION_SETTINGS.stream()
                     .map(setting -> Parameter.flag(setting.pragma()))
@@ -69,12 +70,14 @@ final class ImportEndpoint implements ApiHandler.Endpoint {
 
     private final Loads loads;
     private final ClientWatch clients;
+    private final RunningImports imports;
     private final boolean onlyPreviews;
 
     /** @param onlyPreviews whether every request is a dry run */
-    ImportEndpoint(Loads loads, ClientWatch clients, boolean onlyPreviews) {
+    ImportEndpoint(Loads loads, ClientWatch clients, RunningImports imports, boolean onlyPreviews) {
         this.loads = loads;
         this.clients = clients;
+        this.imports = imports;
         this.onlyPreviews = onlyPreviews;
     }
 
@@ -110,8 +113,10 @@ final class ImportEndpoint implements ApiHandler.Endpoint {
             throws BadRequestException {
         clients.checkCapacity();
         // The body comes first: a client that is still sending would not read an error.
-        try (ReceivedDatabase upload = loads.receive(request.getInputStream(), request.getContentLengthLong())) {
+        try (RunningImports.Registration running = imports.register(query.get(RunningImports.ID));
+                ReceivedDatabase upload = loads.receive(request.getInputStream(), request.getContentLengthLong())) {
             Importer importer = importer(query, response);
+            running.continuesWith(importer);
             Runnable answered = clients.watch(request, importer::cancel);
             try {
                 return importer.run(upload.file());
