@@ -54,12 +54,14 @@ public final class ClusterCommands {
     /**
      * Compares the content of all nodes at one log index, while writes continue. Comparisons run one at a time: each
      * holds a snapshot on every node, and a node with too many open snapshots skips some.
+     *
+     * @param missing the nodes that are not waited for
      */
-    public synchronized ContentHashes hashContent(Duration timeout) {
+    public synchronized ContentHashes hashContent(List<NodeId> missing, Duration timeout) {
         Deadline deadline = Deadline.in(timeout);
         awaitAdmission(timeout);
         long index = SqliteHashes.index(propose(new Command.HashContent(), deadline));
-        return Reads.await(replicator.contentHashes(index, deadline.remaining()), deadline);
+        return Reads.await(replicator.contentHashes(index, missing, deadline.remaining()), deadline);
     }
 
     /**

@@ -194,8 +194,10 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
     }
 
     @Override
-    public CompletableFuture<ContentHashes> contentHashes(long index, Duration timeout) {
-        return loop.ask("contentHashes", future -> core.divergence.awaitContent(index, future, core.deadline(timeout)));
+    public CompletableFuture<ContentHashes> contentHashes(long index, List<NodeId> missing, Duration timeout) {
+        List<Long> ids = missing.stream().map(NodeId::raftId).toList();
+        return loop.ask(
+                "contentHashes", future -> core.divergence.awaitContent(index, ids, future, core.deadline(timeout)));
     }
 
     /** Rebuilds the nodes that differed from the chosen one in a comparison; see {@link DivergenceDetector#trust}. */

@@ -51,7 +51,8 @@ final class SecondOpinion implements Supplier<SecondOpinion.Answer> {
 
     private boolean othersAgree() {
         List<NodeId> right = replica.propose(CommandCodec.encode(new Command.HashContent()), PROPOSAL_TIMEOUT)
-                .thenCompose(results -> replica.contentHashes(SqliteHashes.index(results), COMPARISON_TIMEOUT))
+                .thenCompose(
+                        results -> replica.contentHashes(SqliteHashes.index(results), List.of(), COMPARISON_TIMEOUT))
                 .thenApply(hashes -> hashes.nodes().stream()
                         .filter(node -> Boolean.TRUE.equals(node.equal()))
                         .map(ContentHashes.OfNode::nodeId)

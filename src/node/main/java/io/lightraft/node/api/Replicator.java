@@ -1,6 +1,8 @@
 package io.lightraft.node.api;
 
+import io.lightraft.common.NodeId;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -153,8 +155,10 @@ public interface Replicator<R> {
     /**
      * Collects the hashes that the nodes compute of their content when they apply the entry at an index. At the timeout it
      * completes with the hashes that are known by then. Fails only when this replica stops.
+     *
+     * @param missing the nodes that are not waited for
      */
-    default CompletableFuture<ContentHashes> contentHashes(long index, Duration timeout) {
+    default CompletableFuture<ContentHashes> contentHashes(long index, List<NodeId> missing, Duration timeout) {
         return CompletableFuture.failedFuture(new UnsupportedOperationException());
     }
 

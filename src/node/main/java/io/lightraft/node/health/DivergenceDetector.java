@@ -16,7 +16,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -61,7 +60,8 @@ public final class DivergenceDetector {
     private record Subject(boolean content, long index) {}
 
     /** An operator's request that waits for the content hashes. */
-    private record PendingComparison(CompletableFuture<ContentHashes> future, LoopDeadline deadline) {}
+    private record PendingComparison(
+            List<Long> missing, CompletableFuture<ContentHashes> future, LoopDeadline deadline) {}
 
     private final long self;
     private final HowTo howTo;
@@ -273,11 +273,12 @@ public final class DivergenceDetector {
     }
 
     /**
-     * Completes the future when all members have sent their content hash, or at the deadline with the hashes received
-     * so far.
+     * Completes the future when all members but the missing ones have sent their content hash, or at the deadline with
+     * the hashes received so far.
      */
-    public void awaitContent(long index, CompletableFuture<ContentHashes> future, LoopDeadline deadline) {
-        waiting.put(index, new PendingComparison(future, deadline));
+    public void awaitContent(
+            long index, List<Long> missing, CompletableFuture<ContentHashes> future, LoopDeadline deadline) {
+        waiting.put(index, new PendingComparison(missing, future, deadline));
         completeIfAllAnswered(index);
     }
 
@@ -453,8 +454,15 @@ public final class DivergenceDetector {
 
     private void completeIfAllAnswered(long index) {
         Comparison comparison = comparisons.get(new Subject(true, index));
-        if (comparison != null && comparison.isComplete() && waiting.containsKey(index)) {
-            Objects.requireNonNull(waiting.remove(index)).future().complete(result(index));
+        PendingComparison pending = waiting.get(index);
+        if (comparison != null
+                && pending != null
+                && comparison.hasReportsOf(id -> !pending.missing().contains(id))) {
+            if (!comparison.isComplete()) {
+                judge(new Subject(true, index), true);
+            }
+            waiting.remove(index);
+            pending.future().complete(result(index));
         }
     }
 

@@ -86,7 +86,7 @@ class DivergenceDetectorTests {
     @Test
     void theContentOfANodeThatHashesForMinutesIsComparedAllTheSame() {
         CompletableFuture<ContentHashes> asked = new CompletableFuture<>();
-        detector.awaitContent(5, asked, new LoopDeadline(1));
+        detector.awaitContent(5, List.of(), asked, new LoopDeadline(1));
         detector.content(5, ContentDigest.of("x"));
         detector.received(2, hash(true, 5, "x", ENGINE), false);
         for (int index = 6; index < 106; index++) {
@@ -113,7 +113,7 @@ class DivergenceDetectorTests {
             detector.content(index, ContentDigest.of("x"));
         }
         CompletableFuture<ContentHashes> asked = new CompletableFuture<>();
-        detector.awaitContent(100, asked, new LoopDeadline(1));
+        detector.awaitContent(100, List.of(), asked, new LoopDeadline(1));
 
         for (int index = 1; index <= 100; index++) {
             detector.received(2, hash(true, index, "x", ENGINE), false);
@@ -207,7 +207,7 @@ class DivergenceDetectorTests {
     @Test
     void contentHashesAreReportedWhenAllHaveAnsweredOrAtTheDeadline() {
         CompletableFuture<ContentHashes> all = new CompletableFuture<>();
-        detector.awaitContent(5, all, new LoopDeadline(1000));
+        detector.awaitContent(5, List.of(), all, new LoopDeadline(1000));
         detector.content(5, ContentDigest.of("a"));
         detector.received(2, hash(true, 5, "a", ENGINE), false);
         assertThat(all).isNotDone();
@@ -223,7 +223,7 @@ class DivergenceDetectorTests {
                         List.of()));
 
         CompletableFuture<ContentHashes> some = new CompletableFuture<>();
-        detector.awaitContent(6, some, new LoopDeadline(1000));
+        detector.awaitContent(6, List.of(), some, new LoopDeadline(1000));
         detector.content(6, ContentDigest.of("a"));
         detector.expire(999);
         assertThat(some).isNotDone();
@@ -232,13 +232,26 @@ class DivergenceDetectorTests {
         assertThat(some.join().equal()).as("not known").isNull();
 
         CompletableFuture<ContentHashes> two = new CompletableFuture<>();
-        detector.awaitContent(7, two, new LoopDeadline(1000));
+        detector.awaitContent(7, List.of(), two, new LoopDeadline(1000));
         detector.content(7, ContentDigest.of("a"));
         detector.received(2, hash(true, 7, "b", ENGINE), false);
         detector.expire(1000);
         assertThat(two.join().equal())
                 .as("a difference, although one node is silent")
                 .isFalse();
+    }
+
+    @Test
+    void aComparisonDoesNotWaitForMissingNodes() {
+        CompletableFuture<ContentHashes> asked = new CompletableFuture<>();
+        detector.awaitContent(5, List.of(3L), asked, new LoopDeadline(1000));
+        detector.content(5, ContentDigest.of("a"));
+        assertThat(asked).isNotDone();
+
+        detector.received(2, hash(true, 5, "a", ENGINE), false);
+
+        assertThat(asked).isDone();
+        assertThat(asked.join().nodes()).extracting(ContentHashes.OfNode::hash).containsExactly("a", "a", null);
     }
 
     @Test

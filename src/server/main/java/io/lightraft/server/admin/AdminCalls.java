@@ -55,7 +55,12 @@ final class AdminCalls {
             call(POST, "skip", OperationActions::skip).withBody().actuator("skip", INDEX, MISSING),
             call(DELETE, "skip/{index}", OperationActions::allow)
                     .actuator("allow", OperationActions::allowIfRefused, INDEX),
-            call(POST, "verify", (node, request) -> node.admin().verify(request.timeoutOr(VERIFY_TIMEOUT)))
+            call(
+                            POST,
+                            "verify",
+                            (node, request) ->
+                                    node.admin().verify(request.missingNodes(), request.timeoutOr(VERIFY_TIMEOUT)))
+                    .withBody()
                     .actuator("verify"),
             call(
                             POST,

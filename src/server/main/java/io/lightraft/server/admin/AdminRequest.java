@@ -107,6 +107,19 @@ record AdminRequest(String route, Map<String, String> variables, Origin origin) 
         return nodeId(id);
     }
 
+    /** Returns the nodes that the body lists as {@code missing}. The body is optional, and must have no other field. */
+    List<NodeId> missingNodes() {
+        if (origin.body().length == 0) {
+            return List.of();
+        }
+        JsonNode json = json();
+        refuseUnknownFields(json, List.of("missing"));
+        if (!json.isEmpty() && !json.path("missing").isArray()) {
+            throw Problem.badRequest("missing must be a list of node ids, such as [2].");
+        }
+        return json.path("missing").valueStream().map(AdminRequest::nodeId).toList();
+    }
+
     static NodeId nodeId(JsonNode id) {
         if (!id.isInt() || id.asInt() < 0 || id.asInt() > MAX_NODE_ID) {
             throw Problem.badRequest("nodeId must be the index of a node, a number from 0 to " + MAX_NODE_ID + ".");

@@ -166,8 +166,8 @@ public final class ClusterAdmin {
     }
 
     /** Compares the content of all nodes at one log index, without blocking writes. */
-    public Verification verify(Duration timeout) {
-        ContentHashes hashes = database.commands().hashContent(timeout);
+    public Verification verify(List<NodeId> missing, Duration timeout) {
+        ContentHashes hashes = database.commands().hashContent(missing, timeout);
         List<NodeHash> nodes = hashes.nodes().stream()
                 .map(node -> new NodeHash(node.nodeId(), hashes.index(), node.hash(), node.equal()))
                 .toList();
@@ -180,7 +180,7 @@ public final class ClusterAdmin {
 
     /** Compares all nodes, and has those rebuilt that differ from the chosen one. */
     public Trusted trust(NodeId chosen, Duration timeout) {
-        Verification compared = verify(timeout);
+        Verification compared = verify(List.of(), timeout);
         await(replica.trust(chosen, compared.index()));
         List<String> right = compared.nodes().stream()
                 .filter(node -> node.nodeId().equals(chosen))
