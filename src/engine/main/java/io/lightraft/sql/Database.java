@@ -91,6 +91,7 @@ public final class Database implements SqlEngine {
                 new ReadOnlyTransactions(reads, client.unseenWrites(), readers, Duration.ofMillis(limits.idleMillis())),
                 new LocalTransactions(reads, limits, () -> readers.limits().readLeases() == LeaseMode.ALL),
                 clusterSettings,
+                commands::rules,
                 unfinished);
 
         Writes writes =

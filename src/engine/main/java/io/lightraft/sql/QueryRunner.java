@@ -77,7 +77,7 @@ final class QueryRunner implements AutoCloseable {
         if (facts.listsTables) {
             TableList.learnViews(connection);
         }
-        dates.use(System.currentTimeMillis());
+        useTimeOf(statement);
         columnsSent = false;
         rowsSent = 0;
         while (true) {
@@ -100,6 +100,11 @@ final class QueryRunner implements AutoCloseable {
                 texts.unlimit();
             }
         }
+    }
+
+    private void useTimeOf(Statement statement) {
+        dates.use(System.currentTimeMillis());
+        dates.useSessionOf(statement);
     }
 
     /** Skips the rows that an earlier attempt has sent, which came in the same order. */
@@ -150,7 +155,7 @@ final class QueryRunner implements AutoCloseable {
 
     private QuickResult collect(CachedStatement cached, Facts facts, Statement statement, long maxBytes)
             throws SQLException {
-        dates.use(System.currentTimeMillis());
+        useTimeOf(statement);
         if (facts.limitsTexts) {
             texts.limit(statement.sql());
         }

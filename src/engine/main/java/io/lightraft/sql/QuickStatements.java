@@ -82,7 +82,8 @@ final class QuickStatements {
                 || !reads.mayReadAtOnce(session, options, query)) {
             return false;
         }
-        QuickResult result = readers.tryRead(session, query.statement(), MAX_TIME, MAX_BYTES);
+        ParsedStatement timed = open == null ? query : open.withStart(query);
+        QuickResult result = readers.tryRead(session, timed.statement(), MAX_TIME, MAX_BYTES);
         if (!(result instanceof QuickResult.Rows rows)) {
             if (result == QuickResult.None.NOT_SMALL) {
                 largeQueries.gaveUp(query.text().sql());

@@ -6,6 +6,7 @@ import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.command.Command.Mode;
 import io.lightraft.sql.command.ErrorCode;
 import io.lightraft.sql.command.IdempotencyKey;
+import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
@@ -50,6 +51,7 @@ final class SessionTransactions {
     private final ReadOnlyTransactions readOnly;
     private final LocalTransactions local;
     private final Supplier<Settings> clusterSettings;
+    private final Supplier<Rules> rules;
     private final UnfinishedWork unfinished;
 
     SessionTransactions(
@@ -58,7 +60,9 @@ final class SessionTransactions {
             ReadOnlyTransactions readOnly,
             LocalTransactions local,
             Supplier<Settings> clusterSettings,
+            Supplier<Rules> rules,
             UnfinishedWork unfinished) {
+        this.rules = rules;
         this.unfinished = unfinished;
         this.client = client;
         this.drops = drops;
@@ -158,8 +162,8 @@ final class SessionTransactions {
     private void begin(RequestContext call, Step step, TransactionControl control, AnswerCounter answers)
             throws IOException {
         Session session = call.session();
-        OpenTransaction open =
-                new OpenTransaction(client.open(session.values(), session::user), control, unfinished.begin());
+        OpenTransaction open = new OpenTransaction(
+                client.open(session.values(), session::user), control, unfinished.begin(), rules.get());
         session.enterTransaction(open);
         if (step.statements().get(0).text().sql().contains(NESTED)) {
             open.client.markNested();
@@ -189,11 +193,12 @@ final class SessionTransactions {
     }
 
     /** Runs statements of the open transaction, up to the first that ends it. The rest get no answer. */
-    void within(RequestContext call, Step step, AnswerCounter answers) throws IOException {
+    void within(RequestContext call, Step given, AnswerCounter answers) throws IOException {
         OpenTransaction open = call.session().transaction();
         if (open == null) {
             throw new IllegalStateException("no transaction is open");
         }
+        Step step = open.withStart(given);
         Optional<String> exceededLimit = local.exceededLimit(open, System.nanoTime());
         if (isDemotedWriter(call.session())) {
             open.client.rollback();

@@ -2,6 +2,7 @@ package io.lightraft.backup.undo;
 
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.text.SessionTime;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.WrittenSql;
@@ -35,7 +36,7 @@ final class StatementText {
     private static String withValues(String sql, Statement statement) {
         StringJoiner values = new StringJoiner(", ", " [", "]").setEmptyValue("");
         statement.positional().forEach(value -> values.add(text(value)));
-        statement.named().forEach((name, value) -> values.add(name + "=" + text(value)));
+        SessionTime.givenValues(statement).forEach((name, value) -> values.add(name + "=" + text(value)));
         return oneLine(sql + values);
     }
 

@@ -9,6 +9,7 @@ import io.lightraft.sql.connection.StatementCache;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.table.InternalTables;
 import io.lightraft.sql.table.RunningHash;
+import io.lightraft.sql.text.SessionTime;
 import io.lightraft.sql.text.SqlHead;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -143,10 +144,9 @@ public final class RefusedStatements {
 
     private static String hashOfValues(Statement statement) {
         long positional = RunningHash.foldValues(1, statement.positional().toArray());
-        long named =
-                RunningHash.foldValues(positional, statement.named().keySet().toArray());
-        return Long.toHexString(
-                RunningHash.foldValues(named, statement.named().values().toArray()));
+        Map<String, @Nullable Object> given = SessionTime.givenValues(statement);
+        long named = RunningHash.foldValues(positional, given.keySet().toArray());
+        return Long.toHexString(RunningHash.foldValues(named, given.values().toArray()));
     }
 
     private static String hash(String text) {

@@ -214,7 +214,7 @@ final class StatementRunner implements AutoCloseable {
 
     PagedQuery open(RecordedStatement recorded) throws SQLException {
         counts.prepareForStatement();
-        functions.use(recorded.moment(), 0);
+        functions.use(recorded.moment(), 0, recorded.statement());
         Statement query = recorded.statement();
         writer.execute("PRAGMA query_only = 1");
         ofNode.reading(true);
@@ -297,7 +297,7 @@ final class StatementRunner implements AutoCloseable {
             returnableBytes = limits.maxReturnedBytes();
         }
         // Set the clock before preparing: the planner calls date functions to estimate row counts.
-        functions.use(moment, number);
+        functions.use(moment, number, statement);
         try {
             if (head.verb().equals("PRAGMA")) {
                 String pragma = writer.settings().take(statement.sql());

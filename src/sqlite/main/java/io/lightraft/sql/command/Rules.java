@@ -275,4 +275,9 @@ public record Rules(int version) {
     public boolean hasStrongSeeds() {
         return areAtLeast(11);
     }
+
+    /** Whether a statement's zone and the start of its transaction count, and there is {@code session_offset}. */
+    public boolean hasSessionTimes() {
+        return areAtLeast(11);
+    }
 }

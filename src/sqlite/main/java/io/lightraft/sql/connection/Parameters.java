@@ -2,6 +2,7 @@ package io.lightraft.sql.connection;
 
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.text.SessionTime;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
 import java.sql.PreparedStatement;
@@ -39,7 +40,7 @@ public final class Parameters {
     public static void bind(PreparedStatement prepared, Statement statement) throws SQLException {
         int count = prepared.getParameterMetaData().getParameterCount();
         List<@Nullable Object> positional = statement.positional();
-        boolean byNumber = statement.named().isEmpty() && !positional.isEmpty();
+        boolean byNumber = SessionTime.givenValues(statement).isEmpty() && !positional.isEmpty();
         List<String> names = count == 0 || byNumber ? List.of() : names(statement.sql());
         if (!byNumber && names.size() != count) {
             throw DB.newSQLException(

@@ -18,6 +18,7 @@ public final class AddedFunctions {
 
     public static void define(SQLiteConnection connection) throws SQLException {
         define(connection, Rules.NEWEST);
+        ZoneFunctions.define(connection, () -> SessionZone.UTC); // DateFunctions replaces them where sessions run
     }
 
     static void define(SQLiteConnection connection, Rules rules) throws SQLException {

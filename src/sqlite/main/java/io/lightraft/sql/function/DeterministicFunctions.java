@@ -4,6 +4,7 @@ import io.lightraft.sql.command.RecordedStatement.Moment;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.Seed;
 import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.Statement;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConnection;
@@ -76,6 +77,12 @@ public final class DeterministicFunctions implements AutoCloseable {
             throw new IllegalStateException(
                     "unsupported seed type: " + moment.seed().getClass());
         }
+    }
+
+    /** Like {@link #use(Moment, int)}, with the zone and the transaction's start that the statement may have. */
+    public void use(Moment moment, int statementNumber, Statement statement) {
+        use(moment, statementNumber);
+        dates.useSessionOf(statement);
     }
 
     /** How often a function has asked for the current time. The planner does, if it has statistics of values. */

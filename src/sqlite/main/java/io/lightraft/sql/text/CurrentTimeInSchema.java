@@ -16,7 +16,8 @@ final class CurrentTimeInSchema {
 
     private static final Pattern CALL =
             Pattern.compile("(?i)\\b(date|time|datetime|julianday|unixepoch|timediff|strftime)"
-                    + " \\( (\\)|[^()]*'(now|localtime|utc)'|(?<=strftime \\( )'[^']*' \\))");
+                    + " \\( (\\)|[^()]*'(now|localtime|utc)'|(?<=strftime \\( )'[^']*' \\))"
+                    + "|\\bsession_offset(_of_local)?[\"`\\]]? \\(");
 
     private CurrentTimeInSchema() {}
 

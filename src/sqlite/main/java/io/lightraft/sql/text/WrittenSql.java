@@ -32,7 +32,7 @@ public record WrittenSql(Author author, String text, String sent) {
 
     /** Its last two alternatives take any other comment as a whole, so that no search begins within one. */
     private static final Pattern COMMENT = Pattern.compile(
-            " /\\*schema [^/]*\\*/| /\\* nested \\*/| /\\*lock_timeout \\d+\\*/ |/\\*(?<own>driver)\\*/"
+            " /\\*(?:schema|zone) [^/]*\\*/| /\\* nested \\*/| /\\*lock_timeout \\d+\\*/ |/\\*(?<own>driver)\\*/"
                     + "|/\\*(?<kind>written|step of) (?<text>(?:[^* ]++|\\*(?!/)| (?!\\*/))*+) \\*/"
                     + "|(?<other>/\\*.*?(?:\\*/|\\z)|--[^\\n]*+)",
             Pattern.DOTALL);

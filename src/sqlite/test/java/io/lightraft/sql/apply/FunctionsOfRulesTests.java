@@ -26,11 +26,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 class FunctionsOfRulesTests {
 
     /** What each version adds, as name/number of arguments. Only the newest version's line may change. */
-    private static final Map<Integer, String> ADDED = Map.of(4, """
+    private static final Map<Integer, String> ADDED =
+            Map.of(4, """
             vector/1 vector16/1 vector1bit/1 vector32/1 vector64/1 vector8/1 vector_distance_cos/2 vector_distance_l2/2
             vector_extract/1 vectorb16/1""", 5, """
             collation:UNICODE_NOCASE regexp/2 regexp_replace/3 regexp_substr/2 sha256/1 unicode_lower/1 unicode_upper/1
-            uuid4/0 uuid7/0""");
+            uuid4/0 uuid7/0""", 11, "session_offset/0 session_offset/1 session_offset_of_local/1");
 
     private static final String LIST = "SELECT name || '/' || narg FROM pragma_function_list"
             + " UNION SELECT 'collation:' || name FROM pragma_collation_list";

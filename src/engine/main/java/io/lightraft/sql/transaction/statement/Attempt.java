@@ -15,6 +15,7 @@ import io.lightraft.sql.schema.UnfinishedIndex;
 import io.lightraft.sql.text.FeedPragma;
 import io.lightraft.sql.text.LockingClause;
 import io.lightraft.sql.text.SchemaText;
+import io.lightraft.sql.text.SessionTime;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.SqlText.Kind;
@@ -423,7 +424,7 @@ public final class Attempt {
     /** The parts of a statement share its time, but not its random numbers. */
     RecordedStatement now(Statement statement) {
         return new RecordedStatement(
-                statement,
+                SessionTime.inherit(statement, request.statement),
                 new RecordedStatement.Moment(
                         clockMillis, record.services().connections().nextSeed()));
     }

@@ -4,6 +4,7 @@ import io.lightraft.sql.analysis.TableSet;
 import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.text.SessionTime;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.transaction.connection.TransactionConnection;
 import io.lightraft.sql.transaction.lock.LockKey;
@@ -70,7 +71,8 @@ public record CommittedRead(TransactionRecord record, Statement query, SqlText t
         if (values.isEmpty()) {
             return NEEDS_WRITER;
         }
-        StatementResult result = read(record, reader, plan.orElseThrow().query().bind(values.get()));
+        Statement withKeys = SessionTime.inherit(plan.orElseThrow().query().bind(values.get()), query);
+        StatementResult result = read(record, reader, withKeys);
         return isUnaffected(plan.orElseThrow(), result, record.steps(), needed)
                 ? new Outcome.Done(plan.orElseThrow().withoutKeys((StatementResult.Rows) result))
                 : NEEDS_WRITER;

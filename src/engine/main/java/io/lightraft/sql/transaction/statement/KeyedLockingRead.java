@@ -1,7 +1,9 @@
 package io.lightraft.sql.transaction.statement;
 
 import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
+import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.text.SessionTime;
 import io.lightraft.sql.transaction.connection.TransactionConnection;
 import io.lightraft.sql.transaction.lock.LockSet;
 import io.lightraft.sql.transaction.lock.LockTable;
@@ -38,7 +40,8 @@ public record KeyedLockingRead(TransactionRecord record, Attempt.Request request
             return CommittedRead.NEEDS_WRITER;
         }
         QueryPlan plan = planned.orElseThrow();
-        StatementResult result = CommittedRead.read(record, reader, plan.query().bind(values.get()));
+        Statement withKeys = SessionTime.inherit(plan.query().bind(values.get()), request.statement());
+        StatementResult result = CommittedRead.read(record, reader, withKeys);
         BitSet needed = record.steps().neededFor(record.analysis(request.text()).reads());
         if (!CommittedRead.isUnaffected(plan, result, record.steps(), needed)) {
             return CommittedRead.NEEDS_WRITER;
