@@ -2,25 +2,28 @@ package io.lightraft.jdbc;
 
 import io.lightraft.jdbc.text.Comparisons.Kind;
 import io.lightraft.jdbc.text.ParameterKind;
+import io.lightraft.jdbc.value.CalendarTime;
 import io.lightraft.jdbc.value.DateTimes;
 import io.lightraft.jdbc.value.DeclaredType;
 import io.lightraft.jdbc.value.Parameters;
+import io.lightraft.jdbc.value.TimeParameters;
 import io.lightraft.jdbc.value.UuidForm;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.sql.SQLException;
-import java.sql.Timestamp;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.Calendar;
+import java.util.Date;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The value of a parameter.
  *
- * @param given the program's object. Only its class counts if it is mutable, but a Timestamp is a copy.
+ * @param given the program's object. Only its class counts if it is mutable, but a Date is a copy, which has its Calendar.
  * @param value the Long, Double, String, byte[] or null that is sent
  */
 record Argument(@Nullable Object given, @Nullable Object value, Kind kind) {
@@ -30,11 +33,9 @@ record Argument(@Nullable Object given, @Nullable Object value, Kind kind) {
     static Argument of(@Nullable Object given, DateTimes dateTimes, @Nullable Calendar calendar) throws SQLException {
         Object value = Parameters.toSqlite(given, dateTimes, calendar);
         Object kept = given;
-        if (given instanceof Timestamp moment) { // a copy that shows the day which the program means
-            kept = calendar == null
-                    ? moment.clone()
-                    : Timestamp.valueOf(LocalDateTime.ofInstant(
-                            moment.toInstant(), calendar.getTimeZone().toZoneId()));
+        if (given instanceof Date || given instanceof Calendar) {
+            Date copy = given instanceof Calendar fields ? fields.getTime() : (Date) ((Date) given).clone();
+            kept = calendar == null ? copy : new CalendarTime(copy, (Calendar) calendar.clone());
         }
         return new Argument(kept, value, kindOf(given, value));
     }
@@ -57,12 +58,21 @@ record Argument(@Nullable Object given, @Nullable Object value, Kind kind) {
             return isUuid() && text.equals(text.toLowerCase(Locale.ROOT)) ? ParameterKind.UUID : ParameterKind.TEXT;
         } else if (text.startsWith("+") || text.startsWith("-")) {
             return ParameterKind.TEXT; // so that it also finds the long year that an earlier release has stored
-        } else if (given instanceof LocalDate || given instanceof java.sql.Date) {
+        } else if (isDate()) {
             return ParameterKind.DATE;
         } else if (text.indexOf(' ') < 0) {
             return text.indexOf(':') < 0 ? ParameterKind.TEXT : ParameterKind.TIME;
         }
         return kind == Kind.WHOLE_SECOND ? ParameterKind.WHOLE_SECOND : ParameterKind.TIMESTAMP;
+    }
+
+    private boolean isDate() {
+        return given instanceof LocalDate || CalendarTime.unwrap(given) instanceof java.sql.Date;
+    }
+
+    /** Returns the date for which a Timestamp or {@code java.util.Date} at midnight may stand. */
+    Optional<LocalDate> day() {
+        return value instanceof String && !isDate() ? TimeParameters.dayBegunBy(given) : Optional.empty();
     }
 
     /** Whether it is a UUID, or the text of one. */
@@ -77,7 +87,7 @@ record Argument(@Nullable Object given, @Nullable Object value, Kind kind) {
     boolean isWrittenFor(DeclaredType column) {
         if (value instanceof String text && (text.startsWith("+") || text.startsWith("-"))) {
             return DateTimes.isDateOrTime(given); // no form fits its year
-        } else if (given instanceof LocalDate || given instanceof java.sql.Date) {
+        } else if (isDate()) {
             return !column.isTimestamp();
         }
         return given instanceof LocalDateTime ? !column.isDate() : DateTimes.isDateOrTime(given);

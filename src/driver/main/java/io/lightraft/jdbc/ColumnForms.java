@@ -14,6 +14,9 @@ import io.lightraft.jdbc.text.ValueTarget;
 import io.lightraft.jdbc.text.ValueUse;
 import io.lightraft.jdbc.value.DateTimes;
 import io.lightraft.jdbc.value.Decimals;
+import io.lightraft.jdbc.value.DeclaredType;
+import io.lightraft.jdbc.value.TimeKind;
+import io.lightraft.jdbc.value.TimeParameters;
 import io.lightraft.jdbc.value.TypeMode;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
@@ -136,7 +139,8 @@ final class ColumnForms {
             if (parameter.given() >= given.size()) {
                 break; // a Statement has no values, which the node reports
             }
-            Argument converted = convert(given.get(parameter.given()), parameter.target(), catalog);
+            ValueTarget target = parameter.target();
+            Argument converted = convert(timeFor(given.get(parameter.given()), target), target, catalog);
             if (parameter.sent() < sent.size()) {
                 sent.set(parameter.sent(), converted);
             } else {
@@ -161,11 +165,31 @@ final class ColumnForms {
 
     private boolean needsColumns(ParsedSql sql, List<Argument> arguments) {
         for (Argument argument : arguments) {
-            if (mode == TypeMode.DECLARED || argument.isUuid()) {
+            if (mode == TypeMode.DECLARED || argument.isUuid() || argument.day().isPresent()) {
                 return sql.isDataStatement() || rewrites(sql);
             }
         }
         return false;
+    }
+
+    /** Returns the date or time that a value means for a column, if the column decides that. */
+    private Argument timeFor(Argument argument, ValueTarget target) throws SQLException {
+        DeclaredType type = target.column().type();
+        if (!type.isDateOrTime() || argument.value() == null) {
+            return argument;
+        }
+        Optional<?> meant = type.isDate() ? argument.day() : Optional.empty();
+        if (compatibility.isPresent()) {
+            TimeParameters times = new TimeParameters(compatibility.get().dateTimes());
+            TimeKind kind = TimeKind.ofLimit(target.column().declaration().limit());
+            meant = type.isDate()
+                    ? times.besideDates(argument.given())
+                    : times.convert(
+                            argument.given(), type, target.use() == ValueUse.COMPARED ? kind.unrounded() : kind);
+        }
+        return meant.isEmpty() || meant.get().equals(argument.given())
+                ? argument
+                : Argument.of(meant.get(), dateTimes, null);
     }
 
     private Argument convert(Argument argument, ValueTarget target, TableColumn.Catalog catalog) throws SQLException {

@@ -83,7 +83,8 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
                         session.tableKeys,
                         dateTimes,
                         url.isOn(Property.CASE_SENSITIVE_LIKE),
-                        new SessionVariables(url.zone(), url.isOn(Property.FOREIGN_KEYS), session.transaction::number)))
+                        new SessionVariables(
+                                ZoneId.systemDefault(), url.isOn(Property.FOREIGN_KEYS), session.transaction::number)))
                 : Optional.empty();
         compatibility.ifPresent(option -> option.variables.nameDefaultSchema(url.get(Property.CURRENT_SCHEMA)));
         this.transactions = compatibility.map(present -> new PostgresTransactions(session, this::spendKeys));
@@ -91,9 +92,6 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     }
 
     static LightraftConnection open(ConnectionUrl url) throws SQLException {
-        if (url.isPostgresql()) {
-            ZoneWarning.check(url.zone());
-        }
         LightraftConnection connection = new LightraftConnection(url);
         try {
             connection.session.check(connection.session.call(0));
@@ -131,7 +129,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     }
 
     DateTimes dateTimes() {
-        return dateTimes;
+        return compatibility.map(Compatibility::dateTimes).orElse(dateTimes);
     }
 
     TableKey keyOf(String table, Call call) throws SQLException {

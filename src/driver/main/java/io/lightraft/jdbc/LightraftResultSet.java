@@ -13,6 +13,7 @@ import io.lightraft.jdbc.value.DeclaredType;
 import io.lightraft.jdbc.value.MemoryBlob;
 import io.lightraft.jdbc.value.MemoryClob;
 import io.lightraft.jdbc.value.PostgresValues;
+import io.lightraft.jdbc.value.TimeResults;
 import io.lightraft.jdbc.value.Values;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
@@ -208,7 +209,10 @@ final class LightraftResultSet extends NavigableResultSet implements SelfWrapper
 
     private String postgresText(Object value, int column) throws SQLException {
         if (value instanceof String text) {
-            return text.startsWith("[") && inferredType(column).isArray() ? String.valueOf(getArray(column)) : text;
+            if (text.startsWith("[")) {
+                return inferredType(column).isArray() ? String.valueOf(getArray(column)) : text;
+            }
+            return TimeResults.mayBeTime(text) ? times(column).text(text) : text;
         }
         return PostgresValues.text(value, declaredOrComputedType(column));
     }
@@ -312,6 +316,10 @@ final class LightraftResultSet extends NavigableResultSet implements SelfWrapper
         return origin.typeOf(column, rows.columns().size(), declaredType(column));
     }
 
+    private TimeResults times(int column) throws SQLException {
+        return new TimeResults(moments, inferredType(column));
+    }
+
     /** Returns a nameless type for a column that has a declared one. */
     private DeclaredType computedType(int column) throws SQLException {
         return declaredType(column).name().isEmpty()
@@ -357,32 +365,38 @@ final class LightraftResultSet extends NavigableResultSet implements SelfWrapper
 
     @Override
     public @Nullable Date getDate(int column) throws SQLException {
-        return moments.date(value(column), null);
+        Object value = value(column);
+        return value == null ? null : times(column).date(value, null);
     }
 
     @Override
     public @Nullable Date getDate(int column, @Nullable Calendar calendar) throws SQLException {
-        return moments.date(value(column), calendar);
+        Object value = value(column);
+        return value == null ? null : times(column).date(value, calendar);
     }
 
     @Override
     public @Nullable Time getTime(int column) throws SQLException {
-        return moments.time(value(column), null);
+        Object value = value(column);
+        return value == null ? null : times(column).time(value, null);
     }
 
     @Override
     public @Nullable Time getTime(int column, @Nullable Calendar calendar) throws SQLException {
-        return moments.time(value(column), calendar);
+        Object value = value(column);
+        return value == null ? null : times(column).time(value, calendar);
     }
 
     @Override
     public @Nullable Timestamp getTimestamp(int column) throws SQLException {
-        return moments.timestamp(value(column), null);
+        Object value = value(column);
+        return value == null ? null : times(column).timestamp(value, null);
     }
 
     @Override
     public @Nullable Timestamp getTimestamp(int column, @Nullable Calendar calendar) throws SQLException {
-        return moments.timestamp(value(column), calendar);
+        Object value = value(column);
+        return value == null ? null : times(column).timestamp(value, calendar);
     }
 
     @Override
@@ -478,7 +492,11 @@ final class LightraftResultSet extends NavigableResultSet implements SelfWrapper
         if (getter != null) {
             return value(column) == null ? null : type.cast(getter.of(this, column));
         }
-        return type.cast(type == Object.class ? getObject(column) : Conversions.to(type, value(column), moments));
+        Object value = value(column);
+        if (value == null || type == Object.class) {
+            return type.cast(getObject(column));
+        }
+        return type.cast(Conversions.to(type, value, times(column)));
     }
 
     private @Nullable Object elements(int column, Class<?> wanted) throws SQLException {

@@ -78,9 +78,9 @@ final class PostgresExecution implements Runner {
     private Executed set(BoundStatement statement) throws SQLException {
         ParsedSql sql = statement.parsed();
         compatibility.set(sql, steps);
-        return sql.isDataStatement()
-                ? sqlite.runOne(
-                        new BoundStatement("SELECT '' AS set_config").attributed(statement.attribution()), Rows.ALL)
+        Optional<String> query = compatibility.variables.resultOf(sql);
+        return query.isPresent()
+                ? sqlite.runOne(new BoundStatement(query.get()).attributed(statement.attribution()), Rows.ALL)
                 : new Executed(sql, false, NOTHING);
     }
 

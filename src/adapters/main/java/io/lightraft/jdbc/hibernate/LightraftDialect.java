@@ -148,7 +148,7 @@ public class LightraftDialect extends LockingDialect {
     public JdbcType resolveSqlTypeDescriptor(String name, int code, int precision, int scale, JdbcTypeRegistry types) {
         if ("uuid".equalsIgnoreCase(name)) {
             return uuids;
-        } else if (DeclaredType.TIMESTAMP_WITH_ZONE.name().equals(name)) {
+        } else if (DeclaredType.TIMESTAMP_WITH_ZONE.equals(name)) {
             return types.getDescriptor(SqlTypes.TIMESTAMP_UTC);
         } else if (code == SqlTypes.ARRAY) {
             return new ResultArrayType();

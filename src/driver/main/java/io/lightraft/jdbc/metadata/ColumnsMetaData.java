@@ -6,6 +6,7 @@ import io.lightraft.jdbc.value.CompatibilityMode;
 import io.lightraft.jdbc.value.Conversions;
 import io.lightraft.jdbc.value.DateTimes;
 import io.lightraft.jdbc.value.DeclaredType;
+import io.lightraft.jdbc.value.TimeKind;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.Types;
@@ -49,13 +50,14 @@ public final class ColumnsMetaData implements ResultSetMetaData, SelfWrapper {
                 return declared;
             } else if (declared.isUuid()) {
                 return DeclaredType.UUID_OBJECT;
+            } else if (declared.isTimestamp() || declared.isTime()) {
+                return computedIf(type -> !type.timeKind().equals(TimeKind.UNDECLARED), column, columns, declared);
             }
             return switch (declared.name()) {
                 case "INTEGER" -> computedIf(type -> type.jdbcType(null) == Types.BIGINT, column, columns, declared);
                 case "JSON ARRAY TEXT" -> computedIf(DeclaredType::isArray, column, columns, declared);
                 case "FLOAT" -> computedIf(DeclaredType.SINGLE::equals, column, columns, declared);
                 case "CHAR" -> computedIf(type -> type.name().equals(DeclaredType.PADDED), column, columns, declared);
-                case "TIMESTAMP" -> computedIf(DeclaredType.TIMESTAMP_WITH_ZONE::equals, column, columns, declared);
                 default -> declared;
             };
         }

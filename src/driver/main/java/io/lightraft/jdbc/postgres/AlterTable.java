@@ -397,7 +397,7 @@ final class AlterTable {
     private void setDefault(Column column, String value) throws SQLException {
         Column old = Column.of(column.sql());
         edit().stopGenerating(column);
-        edit().setDefault(column, DataType.of(column.type()), value);
+        edit().setDefault(column, DataType.ofStored(column), value);
         if (Sequences.of(column).isPresent()) {
             completeKey(column);
         }
@@ -448,7 +448,7 @@ final class AlterTable {
     private void convert(Column column, DataType type, String collation, String using) throws SQLException {
         TableEdit edit = edit();
         CreateTable before = change().before;
-        DataType oldType = DataType.of(column.type());
+        DataType oldType = DataType.ofStored(column);
         String values = tables.casts.convert(tables.expression(using, before), type);
         edit.conversions.put(
                 column.name(),

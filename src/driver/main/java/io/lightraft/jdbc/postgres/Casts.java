@@ -11,6 +11,9 @@ import io.lightraft.jdbc.text.DecimalSql;
 import io.lightraft.jdbc.value.DateTimes;
 import io.lightraft.jdbc.value.Decimals;
 import io.lightraft.jdbc.value.DeclaredType;
+import io.lightraft.jdbc.value.TimeKind;
+import io.lightraft.jdbc.value.TimeParameters;
+import io.lightraft.jdbc.value.TimeResults;
 import io.lightraft.jdbc.value.UuidForm;
 import java.sql.SQLException;
 import java.time.LocalDateTime;
@@ -38,7 +41,7 @@ final class Casts {
             DATE_TEXT + "([ T]([01]\\d|2[0-3]):[0-5]\\d(:[0-5]\\d(\\.\\d+)?)?(Z|[+-](0\\d|1[0-4])(:?[0-5]\\d)?)?)?";
     private static final String NO_DAY = "date(substr(%1$s, 1, 10)) IS NOT substr(%1$s, 1, 10)";
 
-    private final DateTimes dateTimes;
+    final DateTimes dateTimes;
 
     Casts(DateTimes dateTimes) {
         this.dateTimes = dateTimes;
@@ -69,7 +72,7 @@ final class Casts {
         boolean differs = switch (to.kind()) {
             case BOOLEAN, BYTES, ARRAY -> value.text().isPresent();
             case INTEGER -> from.is(Kind.DECIMAL, Kind.FLOAT);
-            case DATE, TIME, TIMESTAMP -> from.isTemporal();
+            case DATE, TIME, TIMESTAMP -> from.isTemporal() || convertsByKind(value, to);
             case TEXT -> from.is(Kind.BOOLEAN, Kind.DECIMAL, Kind.FLOAT, Kind.TIME, Kind.TIMESTAMP, Kind.BYTES);
             default -> false;
         };
@@ -88,6 +91,25 @@ final class Casts {
             return computed(value, Casts::rounded);
         }
         return differs ? conversion(value, to) : Coercion.UNCHANGED;
+    }
+
+    /** Whether a value is a text that means something else as this kind of time than the forms of columns make of it. */
+    boolean convertsByKind(Operand value, DataType to) throws SQLException {
+        Optional<String> text = value.text();
+        return text.isPresent()
+                && to.is(Kind.TIME, Kind.TIMESTAMP)
+                && !timeForm(text.get(), to).equals(timeForm(text.get(), to.holding(TimeKind.UNDECLARED)));
+    }
+
+    private Optional<Object> timeForm(String text, DataType to) throws SQLException {
+        Optional<Object> form = new TimeParameters(dateTimes)
+                .convert(text, to.size(), to.time())
+                .map(value -> dateTimes.write(value, null));
+        if (form.isPresent() && !Character.isDigit(form.get().toString().charAt(0))) {
+            throw Invalid.value(
+                    "22008", quoted(text) + " is outside the years 0 to 9999 in the URL's zone. Write 'infinity'.");
+        }
+        return form.or(() -> to.is(Kind.TIME) ? dateTimes.timeForm(text) : dateTimes.timestampForm(text));
     }
 
     /** Returns a text without the trailing spaces that a type doesn't keep, if it has any. */
@@ -150,6 +172,8 @@ final class Casts {
         if (to.isSingle() && !from.isSingle() && !value.isNull()) {
             Coercion toDouble = number(value).isPresent() ? Coercion.UNCHANGED : conversion(value, DataType.DOUBLE);
             return toDouble.equals(Coercion.UNCHANGED) ? single(value) : toDouble.then(Casts::toSingle);
+        } else if (text.isPresent() && from.isInstant() && to.isTemporal()) { // the text is in the URL's zone
+            return constant(inSession(text.get(), to), to);
         } else if (text.isPresent() && !(from.isTemporal() && to.is(Kind.TEXT, Kind.TIME))) {
             return constant(text.get(), to);
         } else if (value.isNull() || (from.kind() == to.kind() && !to.is(Kind.DECIMAL))) {
@@ -170,6 +194,13 @@ final class Casts {
             return computed(value, day -> "(" + day.operand() + " || " + quoted(MIDNIGHT) + ")");
         }
         throw unsupported(value, to);
+    }
+
+    /** Returns the text that the session shows for a stored instant. An undeclared timestamp takes it as it is stored. */
+    private String inSession(String stored, DataType to) {
+        return to.isUndeclared()
+                ? stored
+                : new TimeResults(dateTimes, DataType.INSTANT.size().holding(TimeKind.INSTANT)).text(stored);
     }
 
     /** Returns what a text stands for, if it is given to a parameter that {@link #convert} has left as it is. */
@@ -270,7 +301,7 @@ final class Casts {
         if (!to.isNumber() && !to.isTemporal() && !to.is(Kind.BOOLEAN, Kind.UUID)) {
             throw unsupported(value, to);
         }
-        Optional<ZoneOffset> zone = fixedOffset().filter(offset -> to.hasZone());
+        Optional<ZoneOffset> zone = fixedOffset().filter(offset -> to.isInstant());
         // Outside triggers SQLite can't raise an error, but it quotes a JSON path that is not valid.
         Fragment checked = value.fragment()
                 .let(text -> "CASE WHEN " + (zone.isPresent() ? isNoInstant(text) : isInvalid(text, to))
@@ -353,8 +384,7 @@ final class Casts {
                         ? Optional.of(Coercion.replacedBy(toNumber(new Value(text, DataType.NUMERIC), to)))
                         : Optional.empty();
             case DATE -> DateTimes.dateForm(text).map(Coercion::text);
-            case TIME -> dateTimes.timeForm(text).map(Coercion::text);
-            case TIMESTAMP -> dateTimes.timestampForm(text).map(Coercion::text);
+            case TIME, TIMESTAMP -> timeForm(text, to).map(Coercion::text);
             case UUID -> UuidForm.parse(text).map(Coercion::text);
             case BYTES -> bytes(text).map(Coercion::replacedBy);
             case JSON -> Optional.of(Coercion.text(json(text, to)));

@@ -34,8 +34,8 @@ final class CatalogTypes implements Types.Columns {
     @Override
     public Typed typeOf(Names.Stored stored) throws SQLException {
         TableColumn column = column(stored);
-        boolean mayHideType = column.type().mayBeComputed()
-                || isLoose(DataType.of(column.type().name()));
+        DataType named = DataType.of(column.type().name());
+        boolean mayHideType = column.type().mayBeComputed() || isLoose(named) || named.is(Kind.TIME, Kind.TIMESTAMP);
         Optional<View> view = known.containsKey(column) || !mayHideType ? Optional.empty() : view(column.table());
         if (view.isPresent() && stored.index() < view.get().row.size()) {
             Typed selected = view.get().types.typed(view.get().row.get(stored.index()));

@@ -10,17 +10,19 @@ import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.text.Pass;
 import io.lightraft.jdbc.text.TableColumn;
 import io.lightraft.jdbc.text.TypedSql;
+import io.lightraft.jdbc.value.CalendarTime;
 import io.lightraft.jdbc.value.DateTimes;
 import io.lightraft.jdbc.value.Decimals;
 import io.lightraft.jdbc.value.DeclaredType;
+import io.lightraft.jdbc.value.TimeKind;
+import io.lightraft.jdbc.value.TimeParameters;
 import io.lightraft.jdbc.value.UuidForm;
 import java.math.BigDecimal;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
-import java.sql.Timestamp;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.time.temporal.Temporal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +68,7 @@ public final class Compatibility {
     }
 
     private static final Set<String> INTERPRETED = Set.of("CREATE", "ALTER", "DROP", "TRUNCATE", "DO", "CALL", "COPY");
-    private static final Set<String> MAYBE_IGNORED = Set.of("COMMENT", "GRANT", "REVOKE", "SET", "RESET");
+    private static final Set<String> MAYBE_IGNORED = Set.of("COMMENT", "GRANT", "REVOKE", "SET", "RESET", "SHOW");
 
     /** In a CREATE UNIQUE INDEX, this comment lets ALTER TABLE … DROP CONSTRAINT drop the index. */
     public static final String UNIQUE_CONSTRAINT = "/* unique constraint */";
@@ -149,7 +151,7 @@ public final class Compatibility {
     }
 
     private final TableKeys cache;
-    private final DateTimes dateTimes;
+    private final DateTimes ofUrl;
     private final boolean likeRespectsCase;
     private final SequenceUse sequenceUse = new SequenceUse();
 
@@ -158,11 +160,17 @@ public final class Compatibility {
     public Compatibility(TableKeys cache, DateTimes dateTimes, boolean likeRespectsCase, SessionVariables variables) {
         this.variables = variables;
         this.cache = cache;
-        this.dateTimes = dateTimes;
+        this.ofUrl = dateTimes;
         this.likeRespectsCase = likeRespectsCase;
     }
 
+    /** Returns the zones as they are now, since SET TIME ZONE changes the session's. */
+    public DateTimes dateTimes() {
+        return ofUrl.inSession(variables.zone());
+    }
+
     private DataStatement.Settings settings(ParameterTypes parameterTypes, List<ParameterKind> kinds) {
+        DateTimes dateTimes = dateTimes();
         ZoneOffset offset = dateTimes.zone().getRules().getOffset(Instant.now());
         return new DataStatement.Settings(
                 dateTimes, offset, likeRespectsCase, variables.searchPath(), parameterTypes, kinds);
@@ -240,10 +248,21 @@ public final class Compatibility {
             castValue(values.apply(cast.getKey()), cast.getValue())
                     .ifPresent(value -> castValues.put(cast.getKey(), value));
         }
-        for (int number : usual.typedParameters) {
-            Object value = castValues.get(number) instanceof LocalDate date ? date : values.apply(number);
-            DataType.ofValue(value).ifPresent(type -> parameterTypes.put(number, type));
+        Set<Integer> typed = usual.typedParameters;
+        for (int number : typed) {
+            DataType.ofValue(values.apply(number)).ifPresent(type -> parameterTypes.put(number, type));
         }
+        for (int number : parameterTypes.keySet()) {
+            DataType type = parameterTypes.getOrDefault(number, DataType.UNKNOWN);
+            if (type.isInstant() && !castValues.containsKey(number) && values.apply(number) instanceof CalendarTime) {
+                castValue(values.apply(number), type).ifPresent(instant -> castValues.put(number, instant));
+            }
+        }
+        castValues.forEach((number, value) -> {
+            if (value instanceof Temporal && (parameterTypes.containsKey(number) || typed.contains(number))) {
+                DataType.ofValue(value).ifPresent(type -> parameterTypes.put(number, type));
+            }
+        });
         for (int number : usual.jsonParameters) {
             if (values.apply(number) instanceof String text && JsonTexts.spellsNoString(text)) {
                 parameterTypes.put(number, DataType.TEXT);
@@ -280,8 +299,10 @@ public final class Compatibility {
             return number.map(BigDecimal::floatValue);
         } else if (given != null && type.is(DataType.Kind.INTERVAL)) {
             return Optional.of(Intervals.bound(given));
-        } else if (given instanceof Timestamp moment && type.is(DataType.Kind.DATE)) {
-            return Optional.of(moment.toLocalDateTime().toLocalDate()); // PostgreSQL's driver sends it without a type
+        } else if (type.is(DataType.Kind.DATE)) {
+            return new TimeParameters(dateTimes()).besideDates(given);
+        } else if (type.isTemporal() && !type.time().equals(TimeKind.UNDECLARED)) {
+            return new TimeParameters(dateTimes()).convert(given, type.size(), type.time());
         } else if (given instanceof String text
                 && type.is(DataType.Kind.UUID)
                 && UuidForm.parse(text).isEmpty()) {
@@ -290,9 +311,9 @@ public final class Compatibility {
             DataType element = DataType.ofElementsIn(type.limit().orElseThrow().name());
             return element.is(DataType.Kind.UNKNOWN)
                     ? Optional.empty()
-                    : Optional.of(ArrayFunctions.bound(text, element, new Casts(dateTimes)));
+                    : Optional.of(ArrayFunctions.bound(text, element, new Casts(dateTimes())));
         }
-        return given instanceof String text ? new Casts(dateTimes).castValue(text, type) : Optional.empty();
+        return given instanceof String text ? new Casts(dateTimes()).castValue(text, type) : Optional.empty();
     }
 
     /** Runs the calls of sequences in a statement that has been rewritten, and puts their results in their places. */
@@ -376,9 +397,7 @@ public final class Compatibility {
         Schema schema = new Schema(session);
         SearchPath path = variables.searchPath().withoutMissing(schema);
         try {
-            new Statements(
-                            new Tables(schema, new Casts(dateTimes), dateTimes.zone(), path, Dialect.POSTGRESQL),
-                            queries)
+            new Statements(new Tables(schema, new Casts(dateTimes()), ofUrl.zone(), path, Dialect.POSTGRESQL), queries)
                     .run(sql.text());
         } catch (Refusal refusal) {
             throw refusal.within(sql.text());

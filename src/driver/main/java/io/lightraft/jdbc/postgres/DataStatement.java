@@ -38,6 +38,7 @@ import io.lightraft.jdbc.text.Term;
 import io.lightraft.jdbc.text.Terms;
 import io.lightraft.jdbc.text.Writes;
 import io.lightraft.jdbc.value.DateTimes;
+import io.lightraft.jdbc.value.TimeKind;
 import java.sql.SQLException;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -569,7 +570,7 @@ final class DataStatement implements DialectRules, Expressions.Context {
     /** The forms of columns see to the other types.  */
     @Override
     public void takesType(Parameter parameter, DataType type) {
-        if (type.is(Kind.DATE, Kind.ARRAY)) {
+        if (type.is(Kind.DATE, Kind.ARRAY) || !type.time().equals(TimeKind.UNDECLARED)) {
             converts(parameter, type);
         }
     }

@@ -3,12 +3,16 @@ package io.lightraft.jdbc.postgres;
 import static io.lightraft.jdbc.text.SqlNames.quote;
 
 import io.lightraft.jdbc.keys.RebuildScript;
+import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.text.Declaration;
+import io.lightraft.jdbc.value.CalendarTime;
 import io.lightraft.jdbc.value.DateTimes;
 import io.lightraft.jdbc.value.Decimals;
 import io.lightraft.jdbc.value.DeclaredType;
+import io.lightraft.jdbc.value.TimeKind;
 import java.math.BigDecimal;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetTime;
 import java.util.Arrays;
@@ -81,10 +85,18 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
     static final DataType UUID = plain(Kind.UUID, "UUID");
     static final DataType DATE = plain(Kind.DATE, "DATE");
     static final DataType TIME = plain(Kind.TIME, "TIME");
+
+    /** A timestamp that may be an instant or a wall time, as in a column of an earlier release. */
     static final DataType TIMESTAMP = plain(Kind.TIMESTAMP, "TIMESTAMP");
 
-    /** The type of a column that has it. Its CHECK accepts all values, and only tells it from one without a zone. */
-    static final String WITH_ZONE = "TIMESTAMPTZ";
+    /** The CHECK of a time accepts all values. Its name tells the column's {@link TimeKind}. */
+    private static final UnaryOperator<String> ANY_TIME = value -> value + " IS " + value;
+
+    /** PostgreSQL's {@code timestamptz}. */
+    static final DataType INSTANT = TIMESTAMP.holding(TimeKind.INSTANT);
+
+    /** PostgreSQL's {@code timestamp}. */
+    static final DataType WALL_TIME = TIMESTAMP.holding(TimeKind.WALL_TIME);
 
     /** The limit that tells a {@code serial} key from a {@code bigserial} one. Both are an INTEGER, as the rowid must be. */
     static final DataType SERIAL = plain(Kind.INTEGER, "INTEGER").limited("SERIAL", value -> value + " IS " + value);
@@ -111,7 +123,7 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
     private static final Pattern AFFIX = Pattern.compile("^PG_CATALOG\\.| WITH(OUT)? TIME ZONE$");
 
     private static final Pattern NEGATIVE_SCALE = Pattern.compile(",\\s*-");
-    private static final Pattern ZONED = Pattern.compile("(?i)timestamptz|with\\s+time");
+    private static final Pattern ZONED = Pattern.compile("(?i)time(stamp)?tz|with\\s+time");
 
     /** Returns {@link #UNKNOWN} for a name that is not a built-in type. */
     static DataType of(String written) {
@@ -148,13 +160,51 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
                 plain(Kind.BYTES, "BLOB");
             case "UUID", "UUID TEXT" -> UUID;
             case "DATE" -> DATE;
-            case "TIME", "TIMETZ" -> TIME;
-            case "TIMESTAMP", "TIMESTAMPTZ", "DATETIME" ->
-                ZONED.matcher(written).find()
-                        ? TIMESTAMP.limited(WITH_ZONE, value -> value + " IS " + value)
-                        : TIMESTAMP;
+            case "TIME", "TIMETZ" -> TIME.holding(timeKindOf(written, type));
+            case "TIMESTAMP", "TIMESTAMPTZ", "DATETIME" -> TIMESTAMP.holding(timeKindOf(written, type));
             default -> UNKNOWN;
         };
+    }
+
+    private static TimeKind timeKindOf(String written, DeclaredType type) {
+        TimeKind kind = ZONED.matcher(written).find() ? TimeKind.INSTANT : TimeKind.WALL_TIME;
+        return written.contains("(") ? kind.rounded(type.precision()) : kind;
+    }
+
+    /** Returns the type of a column in a stored definition. Only the limit says what a time holds. */
+    static DataType ofStored(CreateTable.Column column) {
+        return of(column.type()).withLimit(Declaration.limitOf(column));
+    }
+
+    private DataType withLimit(String limit) {
+        if (!is(Kind.TIME, Kind.TIMESTAMP)) {
+            return this;
+        }
+        TimeKind recorded = TimeKind.ofLimit(limit);
+        return recorded.equals(TimeKind.UNDECLARED) ? asInEarlierRelease() : holding(recorded);
+    }
+
+    /** Returns the type that a column gets from SQLite's SQL, or while the cluster keeps the rules of the last release. */
+    DataType asInEarlierRelease() {
+        return is(Kind.TIME, Kind.TIMESTAMP)
+                ? holding(isInstant() ? TimeKind.EARLIER_INSTANT : TimeKind.UNDECLARED)
+                : this;
+    }
+
+    /** Returns this time or timestamp as one of another kind. */
+    DataType holding(TimeKind time) {
+        DataType plain = plain(kind, declared);
+        return time.equals(TimeKind.UNDECLARED) ? plain : plain.limited(time.limitOf(declared), ANY_TIME);
+    }
+
+    /** Returns what a time or timestamp holds, and its precision. */
+    TimeKind time() {
+        return TimeKind.ofLimit(limit.map(Limit::name).orElse(""));
+    }
+
+    /** Returns the type of a value that is only compared with one of this type. */
+    DataType unrounded() {
+        return is(Kind.TIME, Kind.TIMESTAMP) ? holding(time().unrounded()) : this;
     }
 
     /** Returns an array whose limit names the type of its elements, as in "JSON ARRAY OF BIGINT". An enum's are texts. */
@@ -177,7 +227,8 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
     }
 
     /** Returns the type of a parameter's value, if it is one that SQLite would compute with differently. */
-    static Optional<DataType> ofValue(@Nullable Object value) {
+    static Optional<DataType> ofValue(@Nullable Object given) {
+        Object value = CalendarTime.unwrap(given);
         if (value instanceof BigDecimal) {
             return Optional.of(NUMERIC);
         } else if (value instanceof Double || value instanceof Float) {
@@ -186,8 +237,10 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
             return Optional.of(DATE);
         } else if (value instanceof LocalTime || value instanceof OffsetTime || value instanceof java.sql.Time) {
             return Optional.of(TIME);
+        } else if (value instanceof LocalDateTime) {
+            return Optional.of(WALL_TIME);
         }
-        return DateTimes.isDateOrTime(value) ? Optional.of(TIMESTAMP) : Optional.empty();
+        return DateTimes.isDateOrTime(value) ? Optional.of(INSTANT) : Optional.empty();
     }
 
     /** A column of JSON is declared as text, and only the CHECK in its table's definition tells them apart. */
@@ -203,11 +256,12 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
         } else if (is(Kind.JSON)) {
             return declaration.limit().equals("JSONB") ? JSONB : JSON;
         } else if (is(Kind.FLOAT)) {
-            return declaration.limit().equals("REAL") ? REAL : DOUBLE.declared.equals(declared) ? DOUBLE : FLOAT;
+            DataType wide = DOUBLE.declared.equals(declared) ? DOUBLE : FLOAT;
+            return declaration.limit().equals("REAL") ? REAL : wide;
         } else if (declared.equals(INTEGER.declared)) {
             return declaration.limit().matches("32 BITS|SERIAL") ? INTEGER : WIDE_INTEGER;
         }
-        return this;
+        return withLimit(declaration.limit());
     }
 
     /** Returns a computed decimal that has exactly so many places. */
@@ -264,8 +318,17 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
         return is(Kind.DATE, Kind.TIME, Kind.TIMESTAMP);
     }
 
-    boolean hasZone() {
-        return limit.filter(own -> own.name.equals(WITH_ZONE)).isPresent();
+    boolean isInstant() {
+        return is(Kind.TIMESTAMP) && time().holds() == TimeKind.Holds.INSTANT;
+    }
+
+    boolean isWallTime() {
+        return is(Kind.TIMESTAMP) && time().holds() == TimeKind.Holds.WALL_TIME;
+    }
+
+    /** Whether it is a timestamp of which nothing says whether it is an instant or a wall time. */
+    boolean isUndeclared() {
+        return is(Kind.TIMESTAMP) && time().holds() == TimeKind.Holds.UNDECLARED;
     }
 
     boolean isSingle() {
@@ -291,10 +354,10 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
     /** Returns PostgreSQL's name for it, without a length or scale. */
     String name() {
         return switch (kind) {
-            case INTEGER ->
-                bits() > Integer.SIZE && !declared.equals(INTEGER.declared)
-                        ? "bigint"
-                        : bits() < Integer.SIZE ? "smallint" : "integer";
+            case INTEGER -> {
+                String narrow = bits() < Integer.SIZE ? "smallint" : "integer";
+                yield bits() > Integer.SIZE && !declared.equals(INTEGER.declared) ? "bigint" : narrow;
+            }
             case DECIMAL -> "numeric";
             case FLOAT -> isSingle() ? "real" : "double precision";
             case BYTES -> "bytea";

@@ -33,7 +33,6 @@ import io.lightraft.jdbc.syntax.Syntax.Table;
 import io.lightraft.jdbc.syntax.SyntaxTree;
 import io.lightraft.jdbc.text.Comparison;
 import io.lightraft.jdbc.text.CreateTable;
-import io.lightraft.jdbc.text.Declaration;
 import io.lightraft.jdbc.text.Printer;
 import io.lightraft.jdbc.text.Term;
 import io.lightraft.jdbc.text.Terms;
@@ -350,8 +349,7 @@ final class Expressions {
 
     /** Returns empty unless the column has a time zone, and the URL's zone always has one offset. */
     Optional<ZoneOffset> offsetOf(Optional<CreateTable.Column> column) {
-        return column.filter(base -> Declaration.limitOf(base).equals(DataType.WITH_ZONE))
-                .flatMap(base -> casts.fixedOffset());
+        return column.filter(base -> DataType.ofStored(base).isInstant()).flatMap(base -> casts.fixedOffset());
     }
 
     private void dropSchema(Expression name, String table, String column) throws SQLException {

@@ -71,13 +71,13 @@ final class ImplicitCasts {
         }
         for (Expression side : sides) {
             if (side.bare() instanceof Parameter parameter) {
-                expressions.context.takesType(parameter, typeOfOthers(sides));
+                expressions.context.takesType(parameter, typeOfOthers(sides).unrounded());
             }
         }
         if (isSettled && sides.stream().noneMatch(side -> side.isLiteral(Literal.Kind.TEXT))) {
             return;
         }
-        DataType type = types.oneOf(sides).type();
+        DataType type = types.oneOf(sides).type().unrounded();
         if (type.isTemporal()) {
             requireIsoTexts(sides, type);
         }
@@ -93,6 +93,12 @@ final class ImplicitCasts {
             unquoteNumbers(sides);
         } else if (type.isTemporal() && !isSettled) {
             compareTimes(sides, type, returnsFirst);
+        } else if (type.isTemporal()) {
+            for (Expression side : sides) {
+                if (casts.convertsByKind(expressions.operand(side), type)) {
+                    assign(side, type);
+                }
+            }
         }
     }
 
@@ -163,7 +169,7 @@ final class ImplicitCasts {
                 expressions.context.dependsOnType(side);
             }
             Operand value = expressions.operand(side);
-            boolean isText = !hasColumn
+            boolean isText = (!hasColumn || casts.convertsByKind(value, type))
                     && value.text().filter(text -> casts.spells(text, type)).isPresent();
             if (isText || (!keepsDates && !isSimple(first) && value.type().is(Kind.DATE))) {
                 Coercion converted = casts.conversion(value, type);
@@ -191,11 +197,14 @@ final class ImplicitCasts {
 
     /** Gives the texts among some choices the type of the others, and the dates that of the timestamps. */
     void unify(Expression whole, List<Expression> choices) throws SQLException {
-        DataType type = choices.size() > 1 ? types.oneOf(choices).type() : DataType.UNKNOWN;
+        DataType type = choices.size() > 1 ? types.oneOf(choices).type().unrounded() : DataType.UNKNOWN;
         if (type.isNumber()) {
             unquoteNumbers(choices);
         }
         for (Expression choice : choices) {
+            if (type.is(Kind.TIME, Kind.TIMESTAMP) && choice.bare() instanceof Parameter parameter) {
+                expressions.context.takesType(parameter, type);
+            }
             boolean isTruth = type.is(Kind.BOOLEAN) && choice instanceof Literal text && Casts.isTruth(text.value());
             boolean isEmptyArray = type.is(Kind.ARRAY)
                     && choice instanceof Literal array

@@ -129,7 +129,7 @@ final class Labels {
             return value.bare() instanceof Case ? "case" : "?column?";
         }
         String type = folded(DeclaredType.of(cast.type().replace("[]", "")).name());
-        return DataType.of(cast.type()).hasZone() ? "timestamptz" : TYPE_NAMES.getOrDefault(type, type);
+        return DataType.of(cast.type()).isInstant() ? "timestamptz" : TYPE_NAMES.getOrDefault(type, type);
     }
 
     /** Gives an alias to each selected or returned column that was declared in another case. */

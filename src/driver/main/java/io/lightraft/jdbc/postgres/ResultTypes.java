@@ -68,8 +68,8 @@ record ResultTypes(String sql, ParameterTypes parameters) implements TableKeys.D
             return DeclaredType.ofScale(0);
         }
         return switch (type.kind()) {
-            case BOOLEAN, DATE, TIME -> type.size();
-            case TIMESTAMP -> hasZone(binding, column) ? DeclaredType.TIMESTAMP_WITH_ZONE : type.size();
+            case BOOLEAN, DATE -> type.size();
+            case TIME, TIMESTAMP -> type.size().holding(type.time());
             case DECIMAL ->
                 typed.places().isPresent()
                         ? DeclaredType.ofScale(typed.places().getAsInt())
@@ -86,10 +86,6 @@ record ResultTypes(String sql, ParameterTypes parameters) implements TableKeys.D
             case ARRAY -> ofArray(binding, column);
             default -> DataType.UNKNOWN.size();
         };
-    }
-
-    private static boolean hasZone(Binding binding, Names.Column column) throws SQLException {
-        return binding.bases().of(column).map(Declaration::limitOf).equals(Optional.of(DataType.WITH_ZONE));
     }
 
     /** Whether an integer is such a key, or is computed from one by arithmetic. */

@@ -86,6 +86,12 @@ final class Schema {
         return names("SELECT name FROM sqlite_schema WHERE type = 'table' AND instr(lower(sql), lower(?))", text);
     }
 
+    /** Whether the cluster has left the rules of the last release, whose nodes and drivers convert times by class. */
+    boolean hasRules11() throws SQLException {
+        // A node of the last release doesn't know this pragma, and gives no row.
+        return names("PRAGMA rules_version").stream().anyMatch(version -> Integer.parseInt(version) >= 11);
+    }
+
     boolean isOn(String pragma) throws SQLException {
         return names("PRAGMA " + pragma).equals(List.of("1"));
     }

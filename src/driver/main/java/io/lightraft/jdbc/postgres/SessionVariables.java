@@ -1,12 +1,13 @@
 package io.lightraft.jdbc.postgres;
 
 import io.lightraft.jdbc.text.ParsedSql;
+import io.lightraft.jdbc.text.SqlNames;
 import java.sql.SQLException;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -25,12 +26,13 @@ public final class SessionVariables {
     private static final Map<String, Double> MILLIS_PER_UNIT =
             Map.of("", 1.0, "us", 0.001, "ms", 1.0, "s", 1e3, "min", 60e3, "h", 3600e3, "d", 86400e3);
 
-    /** A timeout of 0 is none, and an empty path is the default one. */
-    private record Values(List<String> path, long lockMillis, long statementMillis, boolean isReplica) {
-        static final Values DEFAULT = new Values(List.of(), 0, 0, false);
+    /** A timeout of 0 is none, and an empty path or zone is the default one. */
+    private record Values(
+            List<String> path, long lockMillis, long statementMillis, boolean isReplica, Optional<ZoneId> zone) {
+        static final Values DEFAULT = new Values(List.of(), 0, 0, false, Optional.empty());
     }
 
-    private final ZoneId zone;
+    private final ZoneId defaultZone;
     private final boolean checksForeignKeys;
     private final LongSupplier transactionNumber;
     private Values ofSession = Values.DEFAULT;
@@ -47,9 +49,9 @@ public final class SessionVariables {
     private boolean areForeignKeysOff;
 
     /** @param checksForeignKeys whether the URL asks for that */
-    public SessionVariables(ZoneId zone, boolean checksForeignKeys, LongSupplier transactionNumber) {
+    public SessionVariables(ZoneId defaultZone, boolean checksForeignKeys, LongSupplier transactionNumber) {
         this.checksForeignKeys = checksForeignKeys;
-        this.zone = zone;
+        this.defaultZone = defaultZone;
         this.transactionNumber = transactionNumber;
     }
 
@@ -72,6 +74,10 @@ public final class SessionVariables {
         } else if (isReplica) {
             session.execute("PRAGMA defer_foreign_keys = ON");
         }
+    }
+
+    public ZoneId zone() {
+        return current().zone.orElse(defaultZone);
     }
 
     public long lockTimeoutMillis() {
@@ -118,7 +124,19 @@ public final class SessionVariables {
     /** The modes of transactions are a {@link TransactionCommand}, or the node's. */
     static boolean handles(ParsedSql sql) {
         Cursor words = new Cursor(sql.text());
-        return isCall(sql.text()) || (words.sees("SET", "RESET") && !words.sees("SET TRANSACTION"));
+        return isCall(sql.text()) || showsZone(sql) || (words.sees("SET", "RESET") && !words.sees("SET TRANSACTION"));
+    }
+
+    private static boolean showsZone(ParsedSql sql) {
+        return sql.firstWord().equals("SHOW") && new Cursor(sql.text()).sees("SHOW TIME ZONE", "SHOW TIMEZONE");
+    }
+
+    /** Returns the query that gives the result of a statement which this class {@link #handles}, if it has one. */
+    public Optional<String> resultOf(ParsedSql sql) {
+        if (showsZone(sql)) {
+            return Optional.of("SELECT " + SqlNames.literal(ZoneNames.shown(zone())) + " AS \"TimeZone\"");
+        }
+        return sql.isDataStatement() ? Optional.of("SELECT '' AS set_config") : Optional.empty();
     }
 
     /** Whether a query is the call of {@code set_config} with which a dump sets the path. */
@@ -135,7 +153,9 @@ public final class SessionVariables {
         Cursor words = new Cursor(sql);
         boolean isLocal;
         UnaryOperator<Values> change;
-        if (acceptCall(words)) {
+        if (words.sees("SHOW")) {
+            return;
+        } else if (acceptCall(words)) {
             change = change("search_path", new Cursor(words.word()), sql);
             isLocal = words.sees(", TRUE");
         } else if (words.accept("RESET ALL")) {
@@ -169,15 +189,15 @@ public final class SessionVariables {
                         .map(schema -> schema.toLowerCase(Locale.ROOT))
                         .filter(schema -> !schema.matches("|\\$user|pg_catalog|pg_temp"))
                         .toList();
-                return old -> new Values(path, old.lockMillis, old.statementMillis, old.isReplica);
+                return old -> new Values(path, old.lockMillis, old.statementMillis, old.isReplica, old.zone);
             }
             case "lock_timeout" -> {
                 long millis = millis(value);
-                return old -> new Values(old.path, millis, old.statementMillis, old.isReplica);
+                return old -> new Values(old.path, millis, old.statementMillis, old.isReplica, old.zone);
             }
             case "statement_timeout", "query_timeout" -> { // the second is H2's
                 long millis = millis(value);
-                return old -> new Values(old.path, old.lockMillis, millis, old.isReplica);
+                return old -> new Values(old.path, old.lockMillis, millis, old.isReplica, old.zone);
             }
             case "session_replication_role" -> {
                 String role = value.isAtEnd() ? "origin" : value.word().toLowerCase(Locale.ROOT);
@@ -185,12 +205,14 @@ public final class SessionVariables {
                     throw new SQLException(
                             "Invalid session_replication_role: " + role + ". Write replica or origin.", "22023");
                 }
-                return old -> new Values(old.path, old.lockMillis, old.statementMillis, role.equals("replica"));
+                return old ->
+                        new Values(old.path, old.lockMillis, old.statementMillis, role.equals("replica"), old.zone);
             }
             case "timezone" -> {
-                if (!value.isAtEnd() && !isOwnZone(value.word())) {
-                    throw new Refusal(sql, "Give the zone in the URL, as in zone=Europe/Berlin.");
-                }
+                Optional<ZoneId> zone = value.isAtEnd() || value.sees("LOCAL")
+                        ? Optional.empty()
+                        : Optional.of(ZoneNames.ofSetting(value));
+                return old -> new Values(old.path, old.lockMillis, old.statementMillis, old.isReplica, zone);
             }
             case "constraints", "referential_integrity" ->
                 throw new Refusal(sql, "Write PRAGMA defer_foreign_keys = ON.");
@@ -199,16 +221,11 @@ public final class SessionVariables {
                 if (!isAsAlways && !IGNORED.matcher(name).matches()) {
                     throw new Refusal(
                             sql,
-                            "Only search_path, lock_timeout, statement_timeout and session_replication_role can be set.");
+                            "Only search_path, timezone, lock_timeout, statement_timeout and session_replication_role can be set.");
                 }
             }
         }
         return UnaryOperator.identity();
-    }
-
-    private boolean isOwnZone(String name) {
-        return name.equalsIgnoreCase(zone.getId())
-                || (name.matches("(?i)(Etc/)?(UTC|GMT)") && zone.normalized().equals(ZoneOffset.UTC));
     }
 
     private static long millis(Cursor value) throws SQLException {

@@ -280,6 +280,8 @@ final class Tables {
         DataType type = DataType.of(written);
         if (type.is(Kind.ARRAY) && dialect == Dialect.POSTGRESQL) {
             return DataType.arrayOf(DataType.ofElements(written));
+        } else if (type.is(Kind.TIME, Kind.TIMESTAMP)) {
+            return dialect == Dialect.POSTGRESQL && schema.hasRules11() ? type : type.asInEarlierRelease();
         } else if (!type.is(Kind.UNKNOWN)) {
             return type;
         }

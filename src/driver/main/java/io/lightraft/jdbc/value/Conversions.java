@@ -40,7 +40,7 @@ public final class Conversions {
 
     private interface Conversion {
         @Nullable
-        Object of(Object value, DateTimes moments) throws SQLException;
+        Object of(Object value, TimeResults moments) throws SQLException;
     }
 
     private static final Map<Class<?>, Conversion> TYPES = new LinkedHashMap<>();
@@ -65,28 +65,16 @@ public final class Conversions {
         TYPES.put(Time.class, (value, moments) -> moments.time(value, null));
         TYPES.put(Timestamp.class, (value, moments) -> moments.timestamp(value, null));
         TYPES.put(java.util.Date.class, (value, moments) -> moments.timestamp(value, null));
-        TYPES.put(Instant.class, (value, moments) -> moments.instant(value, null));
-        TYPES.put(LocalDateTime.class, Conversions::dateTime);
-        TYPES.put(LocalDate.class, (value, moments) -> {
-            LocalDateTime local = dateTime(value, moments);
-            return local == null ? null : local.toLocalDate();
-        });
-        TYPES.put(LocalTime.class, (value, moments) -> {
-            LocalDateTime local = moments.dateTime(value);
-            return local == null ? null : local.toLocalTime();
-        });
-        TYPES.put(ZonedDateTime.class, (value, moments) -> {
-            Instant instant = moments.instant(value, null);
-            return instant == null ? null : instant.atZone(moments.zone());
-        });
-        TYPES.put(OffsetDateTime.class, (value, moments) -> {
-            Instant instant = moments.instant(value, null);
-            return instant == null ? null : instant.atZone(moments.zone()).toOffsetDateTime();
-        });
+        TYPES.put(Instant.class, (value, moments) -> moments.instant(value));
+        TYPES.put(LocalDateTime.class, (value, moments) -> moments.localDateTime(value));
+        TYPES.put(LocalDate.class, (value, moments) -> moments.localDate(value));
+        TYPES.put(LocalTime.class, (value, moments) -> moments.localTime(value));
+        TYPES.put(ZonedDateTime.class, Conversions::zoned);
+        TYPES.put(OffsetDateTime.class, (value, moments) -> moments.offsetDateTime(value));
         TYPES.put(OffsetTime.class, (value, moments) -> moments.offsetTime(value));
         TYPES.put(Calendar.class, (value, moments) -> {
-            Instant instant = moments.instant(value, null);
-            return instant == null ? null : GregorianCalendar.from(instant.atZone(moments.zone()));
+            ZonedDateTime zoned = zoned(value, moments);
+            return zoned == null ? null : GregorianCalendar.from(zoned);
         });
         putParsed(Duration.class, Duration::parse);
         putParsed(Period.class, Period::parse);
@@ -135,7 +123,12 @@ public final class Conversions {
      *
      * @param type a type for which {@link #isKnown} is true
      */
-    public static @Nullable Object to(Class<?> type, @Nullable Object value, DateTimes moments) throws SQLException {
+    public static @Nullable Object to(Class<?> type, @Nullable Object value, DateTimes dateTimes) throws SQLException {
+        return to(type, value, TimeResults.byClass(dateTimes));
+    }
+
+    /** Like the other {@code to}, for a value of a column whose type may decide what its times mean. */
+    public static @Nullable Object to(Class<?> type, @Nullable Object value, TimeResults moments) throws SQLException {
         if (value != null && type.isEnum()) {
             return parse(type, Values.text(value), name -> constant(type, name));
         }
@@ -148,10 +141,11 @@ public final class Conversions {
      *
      * @param value a Long, Double, String, byte[] or null
      */
-    public static @Nullable Object byType(DeclaredType type, @Nullable Object value, DateTimes moments) {
+    public static @Nullable Object byType(DeclaredType type, @Nullable Object value, DateTimes dateTimes) {
         if (value == null) {
             return null;
         }
+        TimeResults moments = new TimeResults(dateTimes, type);
         try {
             switch (type.jdbcType(value)) {
                 case Types.DATE:
@@ -184,12 +178,9 @@ public final class Conversions {
         return value instanceof Long number && number == number.intValue() ? (Object) number.intValue() : value;
     }
 
-    /** {@code types=declared} stores the last and the first date as PostgreSQL's driver does. */
-    private static @Nullable LocalDateTime dateTime(Object value, DateTimes moments) throws SQLException {
-        if (value.equals("infinity")) {
-            return LocalDateTime.MAX;
-        }
-        return value.equals("-infinity") ? LocalDateTime.MIN : moments.dateTime(value);
+    private static @Nullable ZonedDateTime zoned(Object value, TimeResults moments) throws SQLException {
+        Instant instant = moments.instant(value);
+        return instant == null ? null : instant.atZone(moments.dateTimes().zone());
     }
 
     private static Object orSame(@Nullable Object converted, Object value) {

@@ -32,8 +32,13 @@ import org.jspecify.annotations.Nullable;
  * <p>An instant ({@link Timestamp}, {@link Instant}) is written in one fixed time zone, whatever the JVM's zone is. A
  * value without a zone (LocalDateTime, LocalDate, {@link java.sql.Date}) is written as it is. Reading also accepts what
  * other programs write: other text formats, milliseconds since 1970, and Julian day numbers.
+ *
+ * <p>All that goes by the Java class. Where the column decides, {@link TimeParameters} and {@link TimeResults} convert.
+ *
+ * @param zone that of the stored instants
+ * @param session that in which SQL sees instants with {@code compatibility=postgresql-15}
  */
-public record DateTimes(ZoneId zone, boolean asMillis) {
+public record DateTimes(ZoneId zone, boolean asMillis, ZoneId session) {
 
     private static final DateTimeFormatter TIME = new DateTimeFormatterBuilder()
             .appendPattern("HH:mm:ss")
@@ -63,14 +68,37 @@ public record DateTimes(ZoneId zone, boolean asMillis) {
     private static final double JULIAN_DAY_OF_1970 = 2440587.5;
     private static final double MILLIS_OF_DAY = 86_400_000;
 
+    public DateTimes(ZoneId zone, boolean asMillis) {
+        this(zone, asMillis, zone);
+    }
+
+    public DateTimes inSession(ZoneId other) {
+        return other.equals(session) ? this : new DateTimes(zone, asMillis, other);
+    }
+
+    /** Whether the session sees instants as they are stored, so that one is written as its wall time is. */
+    public boolean hasOneZone() {
+        return zone.normalized().getRules().equals(session.normalized().getRules());
+    }
+
+    /** Returns the instant of a wall time. As in PostgreSQL, it is the later one in the hour that repeats. */
+    public Instant sessionInstant(LocalDateTime local) {
+        return local.atZone(session).withLaterOffsetAtOverlap().toInstant();
+    }
+
     public static boolean isDateOrTime(@Nullable Object value) {
-        return value instanceof java.util.Date || value instanceof Calendar || value instanceof TemporalAccessor;
+        return value instanceof java.util.Date
+                || value instanceof Calendar
+                || value instanceof CalendarTime
+                || value instanceof TemporalAccessor;
     }
 
     /** Converts a date or time to the value that SQLite stores. Returns null if the value is not a date or time. */
     public @Nullable Object write(Object value, @Nullable Calendar calendar) {
         ZoneId of = calendar == null ? null : calendar.getTimeZone().toZoneId();
-        if (value instanceof java.util.Date date && asMillis) {
+        if (value instanceof CalendarTime time) {
+            return write(time.value(), time.calendar());
+        } else if (value instanceof java.util.Date date && asMillis) {
             return date.getTime();
         } else if (value instanceof Timestamp moment) {
             return moment(moment.toInstant(), of);
@@ -207,7 +235,7 @@ public record DateTimes(ZoneId zone, boolean asMillis) {
         return timeOfDay.isEmpty() && DURATION.matcher(text).matches() ? Optional.of(text) : timeOfDay;
     }
 
-    private static Optional<DateTimeText> parseLeniently(String text) {
+    static Optional<DateTimeText> parseLeniently(String text) {
         String padded = SINGLE_DIGIT.matcher(text.toUpperCase(Locale.ROOT)).replaceAll("0$0");
         try {
             return Optional.of(parse(UTC_BY_NAME.matcher(padded).replaceFirst("Z")));
@@ -217,10 +245,9 @@ public record DateTimes(ZoneId zone, boolean asMillis) {
     }
 
     /** What a text says. The offset is null if it has none. */
-    private record DateTimeText(
-            LocalDateTime local, @Nullable ZoneOffset offset, boolean hasDate) {}
+    record DateTimeText(LocalDateTime local, @Nullable ZoneOffset offset, boolean hasDate) {}
 
-    private static DateTimeText parse(Object value) throws SQLException {
+    static DateTimeText parse(Object value) throws SQLException {
         String text = Values.text(value).strip();
         Matcher parts = TEXT.matcher(text);
         try {

@@ -24,8 +24,8 @@ public record DeclaredType(String name, int precision, int scale) {
     /** The type of a result that is read as a UUID. No declared name is in lower case. */
     public static final DeclaredType UUID_OBJECT = new DeclaredType("uuid", 0, 0);
 
-    /** The type of a result that is an instant. As in PostgreSQL's driver, only its name tells it from a TIMESTAMP. */
-    public static final DeclaredType TIMESTAMP_WITH_ZONE = new DeclaredType("timestamptz", 0, 0);
+    /** The name of the type of a result that is an instant. As in PostgreSQL's driver, its JDBC type is TIMESTAMP. */
+    public static final String TIMESTAMP_WITH_ZONE = "timestamptz";
 
     /** The type of a computed decimal whose places are unknown. */
     public static final DeclaredType COMPUTED_DECIMAL = new DeclaredType("numeric", 0, 0);
@@ -68,7 +68,10 @@ public record DeclaredType(String name, int precision, int scale) {
             Map.entry("TIME", Types.TIME),
             Map.entry("DATETIME", Types.TIMESTAMP),
             Map.entry("TIMESTAMP", Types.TIMESTAMP),
-            Map.entry(TIMESTAMP_WITH_ZONE.name, Types.TIMESTAMP),
+            Map.entry(TIMESTAMP_WITH_ZONE, Types.TIMESTAMP),
+            Map.entry("timestamp", Types.TIMESTAMP),
+            Map.entry("timetz", Types.TIME),
+            Map.entry("time", Types.TIME),
             Map.entry("DECIMAL", Types.DECIMAL),
             Map.entry("NUMERIC", Types.NUMERIC),
             Map.entry(COMPUTED_DECIMAL.name, Types.NUMERIC),
@@ -149,6 +152,29 @@ public record DeclaredType(String name, int precision, int scale) {
         return new DeclaredType("NUMERIC", Math.max(Decimals.DIGITS, scale), scale);
     }
 
+    /** Returns the type of a TIMESTAMP or TIME result of a kind. Its precision is the length of its text. */
+    public DeclaredType holding(TimeKind kind) {
+        if (kind.holds() == TimeKind.Holds.UNDECLARED) {
+            return this;
+        }
+        boolean hasZone = kind.holds() == TimeKind.Holds.INSTANT;
+        int places = kind.precision().orElse(0);
+        int length = (isTime() ? "10:11:12" : "292278-12-22 10:11:12.").length()
+                + (places == 0 ? 0 : places + 1)
+                + (hasZone ? "+01:00".length() : 0);
+        return new DeclaredType(
+                (isTime() ? "time" : "timestamp") + (hasZone ? "tz" : ""), kind.isDeclared() ? length : 0, places);
+    }
+
+    /** Returns the kind that {@link #holding} has given to a result. */
+    public TimeKind timeKind() {
+        return switch (name) {
+            case "timestamp", "time" -> TimeKind.WALL_TIME;
+            case TIMESTAMP_WITH_ZONE, "timetz" -> precision == 0 ? TimeKind.EARLIER_INSTANT : TimeKind.INSTANT;
+            default -> TimeKind.UNDECLARED;
+        };
+    }
+
     /** Returns the type of a result that is an array. Only the driver gives names in lower case. */
     public DeclaredType inArray() {
         return new DeclaredType(name + ARRAY_SUFFIX, precision, scale);
@@ -179,7 +205,7 @@ public record DeclaredType(String name, int precision, int scale) {
     }
 
     public boolean isTimestamp() {
-        return name.startsWith("TIMESTAMP") || name.startsWith("DATETIME");
+        return name.startsWith("TIMESTAMP") || name.startsWith("timestamp") || name.startsWith("DATETIME");
     }
 
     public boolean isDate() {
@@ -187,7 +213,7 @@ public record DeclaredType(String name, int precision, int scale) {
     }
 
     public boolean isTime() {
-        return name.equals("TIME") || name.equals("TIMETZ") || name.startsWith("TIME ");
+        return name.equalsIgnoreCase("TIME") || name.equalsIgnoreCase("TIMETZ") || name.startsWith("TIME ");
     }
 
     public boolean isUuid() {

@@ -306,12 +306,7 @@ class MigrationsTests {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "SET datestyle = 'ISO, DMY'",
-                "SET standard_conforming_strings = off",
-                "SET TIME ZONE 'Europe/Vienna'"
-            })
+    @ValueSource(strings = {"SET datestyle = 'ISO, DMY'", "SET standard_conforming_strings = off"})
     void aSettingThatChangesResultsIsRefused(String sql) {
         assertFails(sql, "HYC00");
     }

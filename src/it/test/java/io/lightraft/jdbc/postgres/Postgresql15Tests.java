@@ -25,10 +25,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.logging.Handler;
-import java.util.logging.LogRecord;
-import java.util.logging.Logger;
 import org.hibernate.SessionFactory;
 import org.hibernate.cfg.Configuration;
 import org.junit.jupiter.api.AfterEach;
@@ -294,29 +290,6 @@ class Postgresql15Tests {
             factory.getSchemaManager().truncateMappedObjects();
             assertThat(db.queryForList("SELECT id FROM task")).isEmpty();
         }
-    }
-
-    @Test
-    void anotherZoneThanTheJvmsIsLoggedOnce() throws SQLException {
-        List<String> warnings = new CopyOnWriteArrayList<>();
-        Logger logger = Logger.getLogger("io.lightraft.jdbc");
-        Handler handler = new java.util.logging.StreamHandler() {
-            @Override
-            public synchronized void publish(LogRecord record) {
-                warnings.add(record.getMessage());
-            }
-        };
-        logger.addHandler(handler);
-        try {
-            node.connect(OPTION + "&zone=Pacific/Chatham").close();
-            node.connect(OPTION + "&zone=Pacific/Chatham").close();
-        } finally {
-            logger.removeHandler(handler);
-        }
-
-        assertThat(warnings)
-                .filteredOn(text -> text.contains("Pacific/Chatham"))
-                .hasSize(1);
     }
 
     @Test

@@ -56,6 +56,10 @@ final class Pragmas {
     private static final String DATA_VERSION =
             "SELECT last_sql_index AS data_version FROM main." + SqlText.RESERVED_PREFIX + "_state";
 
+    /** The query that replaces PRAGMA rules_version, by which the driver learns what all nodes can do. */
+    private static final String RULES_VERSION =
+            "SELECT format_version AS rules_version FROM main." + SqlText.RESERVED_PREFIX + "_state";
+
     /** The query that replaces PRAGMA index_builds. The definition of an unfinished index has its progress. */
     private static final String INDEX_BUILDS = """
             SELECT name, tbl_name AS "table", CAST(progress AS INTEGER) AS "rows",
@@ -145,6 +149,9 @@ final class Pragmas {
         if (name.equals("changes")) {
             return SqlText.of(sql, Kind.CHANGES);
         }
+        if (name.equals("rules_version")) {
+            return SqlText.of(RULES_VERSION, Kind.READ);
+        }
         if (name.equals("index_builds")) {
             return SqlText.of(INDEX_BUILDS, Kind.READ);
         }
@@ -173,7 +180,7 @@ final class Pragmas {
 
     /** Whether a text is one of the queries on Lightraft's own tables that stand for a pragma. */
     static boolean isOwnQuery(String sql) {
-        return sql.equals(DATA_VERSION) || sql.equals(FeedPragma.WATCHED);
+        return sql.equals(DATA_VERSION) || sql.equals(RULES_VERSION) || sql.equals(FeedPragma.WATCHED);
     }
 
     /** Whether the pragma gives the same answer on every node. */

@@ -1,0 +1,154 @@
+package io.lightraft.jdbc.value;
+
+import io.lightraft.jdbc.value.TimeKind.Holds;
+import java.sql.Time;
+import java.sql.Timestamp;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.OffsetTime;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.Calendar;
+import java.util.Date;
+import java.util.Optional;
+import java.util.TimeZone;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts a parameter or a text for the date, time or timestamp that it becomes, as PostgreSQL and its driver do. The
+ * result is a value of {@code java.time}, which {@link DateTimes#write} writes in the stored form, and which a second
+ * conversion leaves as it is.
+ */
+@SuppressWarnings("JavaUtilDate")
+public record TimeParameters(DateTimes dateTimes) {
+
+    private static final Instant FIRST = Instant.parse("-0001-12-30T00:00:00Z");
+    private static final Instant LAST = Instant.parse("+10000-01-02T00:00:00Z");
+
+    /**
+     * What a value says.
+     *
+     * @param offset null for a wall time
+     */
+    private record Reading(LocalDateTime local, @Nullable ZoneOffset offset, boolean hasDate) {
+        static Reading of(OffsetDateTime time, boolean hasDate) {
+            return new Reading(time.toLocalDateTime(), time.getOffset(), hasDate);
+        }
+    }
+
+    /** Returns empty if the value is to be sent as it is. */
+    public Optional<Object> convert(@Nullable Object given, DeclaredType type, TimeKind kind) {
+        if (given == null || !type.isDateOrTime()) {
+            return Optional.empty();
+        } else if (type.isTimestamp() && keepsEarlierConversion(given, kind)) {
+            return Optional.empty();
+        } else if (type.isTime()) {
+            return kind.isDeclared() ? read(given).map(value -> time(value, kind)) : Optional.empty();
+        }
+        return read(given)
+                .filter(Reading::hasDate)
+                .map(value -> type.isDate() ? value.local.toLocalDate() : timestamp(value, kind));
+    }
+
+    /** Returns a value that is compared with dates. Those of {@code java.time} keep their time of day. */
+    public Optional<Object> besideDates(@Nullable Object given) {
+        boolean isInstant =
+                given instanceof Instant || given instanceof OffsetDateTime || given instanceof ZonedDateTime;
+        if (isInstant) {
+            return convert(given, DeclaredType.of("TIMESTAMP"), TimeKind.WALL_TIME);
+        }
+        return CalendarTime.unwrap(given) instanceof Date
+                ? convert(given, DeclaredType.of("DATE"), TimeKind.UNDECLARED)
+                : Optional.empty();
+    }
+
+    /** Returns the day whose midnight a {@link Date} is. That is how {@code getTimestamp} gives a date. */
+    public static Optional<LocalDate> dayBegunBy(@Nullable Object given) {
+        if (!(CalendarTime.unwrap(given) instanceof Date value) || value instanceof Time || isEndless(value)) {
+            return Optional.empty();
+        }
+        TimeZone zone = CalendarTime.zoneOf(given instanceof CalendarTime time ? time.calendar() : null);
+        LocalDate day = CalendarTime.shown(value, zone).toLocalDate();
+        return Optional.of(day)
+                .filter(begun ->
+                        CalendarTime.showing(begun.atStartOfDay(), zone).getTime() == value.getTime());
+    }
+
+    private static boolean keepsEarlierConversion(Object given, TimeKind kind) {
+        return kind.holds() == Holds.UNDECLARED
+                || (!kind.isDeclared()
+                        && (given instanceof LocalDateTime
+                                || given instanceof CalendarTime
+                                || given instanceof Timestamp));
+    }
+
+    private Object timestamp(Reading value, TimeKind kind) {
+        if (kind.holds() == Holds.WALL_TIME) {
+            return kind.round(value.local);
+        }
+        Instant instant =
+                value.offset == null ? dateTimes.sessionInstant(value.local) : value.local.toInstant(value.offset);
+        return kind.round(LocalDateTime.ofInstant(instant, ZoneOffset.UTC)).toInstant(ZoneOffset.UTC);
+    }
+
+    private Object time(Reading value, TimeKind kind) {
+        LocalTime time = kind.round(value.local.toLocalTime());
+        if (kind.holds() == Holds.WALL_TIME) {
+            return time;
+        } else if (value.offset != null) {
+            return time.atOffset(value.offset);
+        }
+        LocalDateTime local = value.hasDate ? value.local : time.atDate(LocalDate.now(dateTimes.session()));
+        return time.atOffset(dateTimes.session().getRules().getOffset(dateTimes.sessionInstant(local)));
+    }
+
+    /** Returns empty for what is no date or time, and for the years that stand for infinity. */
+    private Optional<Reading> read(Object given) {
+        if (given instanceof String text) {
+            return DateTimes.parseLeniently(text)
+                    .map(parsed -> new Reading(parsed.local(), parsed.offset(), parsed.hasDate()));
+        } else if (given instanceof CalendarTime time) {
+            return read(time.value(), time.calendar());
+        } else if (given instanceof Date value) {
+            return read(value, null);
+        } else if (given instanceof LocalTime time) {
+            return Optional.of(new Reading(time.atDate(LocalDate.EPOCH), null, /* hasDate= */ false));
+        } else if (given instanceof OffsetTime time) {
+            return Optional.of(Reading.of(time.atDate(LocalDate.EPOCH), /* hasDate= */ false));
+        } else if (given instanceof LocalDate date) {
+            return read(date.atStartOfDay());
+        } else if (given instanceof LocalDateTime local) {
+            return Optional.of(new Reading(local, null, /* hasDate= */ true))
+                    .filter(value -> !isEndless(local.toInstant(ZoneOffset.UTC)));
+        } else if (given instanceof OffsetDateTime time) {
+            return read(time.toInstant());
+        } else if (given instanceof ZonedDateTime time) {
+            return read(time.toInstant());
+        }
+        return given instanceof Instant instant && !isEndless(instant)
+                ? Optional.of(Reading.of(OffsetDateTime.ofInstant(instant, dateTimes.session()), /* hasDate= */ true))
+                : Optional.empty();
+    }
+
+    /** PostgreSQL's driver sends these classes as texts with an offset, and without a type. */
+    private static Optional<Reading> read(Date value, @Nullable Calendar calendar) {
+        if (isEndless(value)) {
+            return Optional.empty();
+        }
+        OffsetDateTime shown = CalendarTime.shown(value, CalendarTime.zoneOf(calendar));
+        return Optional.of(Reading.of(
+                value instanceof java.sql.Date ? shown.truncatedTo(ChronoUnit.DAYS) : shown, !(value instanceof Time)));
+    }
+
+    private static boolean isEndless(Date value) {
+        return isEndless(Instant.ofEpochMilli(value.getTime()));
+    }
+
+    private static boolean isEndless(Instant instant) {
+        return instant.isBefore(FIRST) || instant.isAfter(LAST);
+    }
+}
