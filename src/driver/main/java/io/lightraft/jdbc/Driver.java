@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * <tr><td>tls</td><td>false</td><td>encrypts connections; Java must trust the nodes' certificates</td></tr>
  * <tr><td>ca</td><td></td><td>a PEM file with the certificates to trust; implies TLS</td></tr>
  * <tr><td>connectTimeout</td><td>5000</td><td>timeout for connecting to a node: a duration such as
- *     {@code 5s}, or a number of milliseconds</td></tr>
+ *     {@code 5s}. A bare number is milliseconds, or seconds with {@code postgresql-15}</td></tr>
  * <tr><td>socketTimeout</td><td>0</td><td>how long to wait for a statement's answer; 0 for no limit</td></tr>
  * <tr><td>compatibility</td><td>sqlite</td><td>{@code postgresql-15} for an application from PostgreSQL or H2: row
  *     locks, declared types and PostgreSQL's DDL</td></tr>

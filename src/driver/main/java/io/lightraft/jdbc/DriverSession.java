@@ -70,7 +70,8 @@ final class DriverSession {
      * @param seconds the query timeout, or 0 for none
      */
     Call call(int seconds) {
-        return new Call(Deadline.in(seconds * 1000L).or(Deadline.in(timeoutMillis)));
+        return new Call(
+                Deadline.in(seconds * 1000L, "the query timeout").or(Deadline.in(timeoutMillis, "socketTimeout")));
     }
 
     /** Takes {@link #lock} to run statements. */

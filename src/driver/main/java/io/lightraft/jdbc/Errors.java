@@ -102,11 +102,15 @@ final class Errors {
         return exception;
     }
 
-    /** Like {@link #of(ServerError)}, but a wait for a lock that the call's own deadline has ended is a timeout. */
+    /** Like {@link #of(ServerError)}, but names the call's deadline if that has ended a wait or the statement. */
     static SQLException of(ServerError error, Call call) {
-        return error.isLockNotAvailable() && call.deadline().hasPassed()
-                ? new SQLTimeoutException(error.message(), SqlStates.QUERY_CANCELLED, INTERRUPT)
-                : of(error);
+        if (!error.mayBeTimeout() || !call.deadline().hasPassed()) {
+            return of(error);
+        }
+        String message = error.message() + call.deadline().blame();
+        return error.isLockNotAvailable()
+                ? new SQLTimeoutException(message, SqlStates.QUERY_CANCELLED, INTERRUPT)
+                : of(new ServerError(message, error.code(), error.extendedCode()));
     }
 
     private static SQLException classify(ServerError error) {
@@ -188,7 +192,7 @@ final class Errors {
         if (e instanceof RefusedException refused) {
             return of(refused.error());
         } else if (hasReason(e, NodeException.Reason.TIMED_OUT)) {
-            return timedOut(e);
+            return timedOut(e, String.valueOf(e.getMessage()));
         } else if (hasReason(e, NodeException.Reason.CANCELLED)) {
             return cancelled(e);
         }
@@ -204,9 +208,8 @@ final class Errors {
         return new SQLTimeoutException(ServerError.CANCELLED.message(), SqlStates.QUERY_CANCELLED, INTERRUPT, e);
     }
 
-    static SQLException timedOut(IOException e) {
-        return new SQLTimeoutException(
-                "The statement timed out before the node responded.", SqlStates.QUERY_CANCELLED, INTERRUPT, e);
+    static SQLException timedOut(IOException e, String why) {
+        return new SQLTimeoutException("The statement " + why + ".", SqlStates.QUERY_CANCELLED, INTERRUPT, e);
     }
 
     /** Returns the exception for a query whose answer broke off. The program may already have some of its rows. */

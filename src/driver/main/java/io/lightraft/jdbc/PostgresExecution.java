@@ -71,7 +71,9 @@ final class PostgresExecution implements Runner {
     /** Applies the connection's settings to the statements that are sent next. */
     private void applySettings(int statements) throws SQLException {
         SessionVariables variables = compatibility.variables;
-        call.limit(Deadline.in(variables.statementTimeoutMillis() * statements), variables.lockTimeoutMillis());
+        call.limit(
+                Deadline.in(variables.statementTimeoutMillis() * statements, "statement_timeout"),
+                variables.lockTimeoutMillis());
         variables.switchForeignKeys(steps, session.transaction.isOpen());
     }
 

@@ -206,7 +206,7 @@ final class Sender {
             request.send();
             ServerError error = request.error;
             if (error != null) {
-                throw Errors.of(error);
+                throw Errors.of(error, call);
             }
         } finally {
             if (request.inDoubt) {
@@ -258,7 +258,7 @@ final class Sender {
                     case UNKNOWN -> {
                         discardReply();
                         boolean isExplained = risk == Risk.KEYED_COMMIT && result == Result.UNCERTAIN;
-                        throw isExplained ? Errors.of(Objects.requireNonNull(error)) : Errors.unanswered(cause());
+                        throw isExplained ? Errors.of(Objects.requireNonNull(error), call) : Errors.unanswered(cause());
                     }
                 }
                 if (attempt > 1) {
@@ -336,7 +336,9 @@ final class Sender {
                 return Errors.cancelled(cause());
             }
             return result == Result.NOT_SENT && call.deadline().hasPassed()
-                    ? Errors.timedOut(cause())
+                    ? Errors.timedOut(
+                            cause(),
+                            "timed out before it was sent" + call.deadline().blame())
                     : Errors.notDone(cause());
         }
 

@@ -90,7 +90,7 @@ final class TransactionStarter {
                     // The steps after a failed BEGIN didn't run.
                 }
                 rollBackFailedBegin();
-                throw Errors.of(error);
+                throw Errors.of(error, call);
             }
             transaction.begin(firstSql.kind(), mode, choice);
             reply.nextStep(); // from BEGIN to the caller's first step

@@ -145,7 +145,7 @@ final class Cluster implements AutoCloseable {
 
     /** @param mode the property that decides how transactions begin, with its value */
     String impatientUrl(String mode) {
-        return url(mode) + "&socketTimeout=" + SQL_TIMEOUT.toMillis();
+        return url(mode) + "&socketTimeout=" + SQL_TIMEOUT.toMillis() + "ms";
     }
 
     private String url(String mode) {

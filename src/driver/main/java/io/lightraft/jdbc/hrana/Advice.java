@@ -1,6 +1,7 @@
 package io.lightraft.jdbc.hrana;
 
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertificateException;
 import javax.net.ssl.SSLException;
@@ -12,9 +13,13 @@ final class Advice {
 
     private Advice() {}
 
-    static String on(IOException e) {
-        if (!(e instanceof SSLException)) {
-            return String.valueOf(e.getMessage());
+    static String on(IOException e, ClusterAddress cluster, Deadline ofCall) {
+        if (e instanceof SocketTimeoutException) {
+            return ofCall.hasPassed()
+                    ? "no response in time" + ofCall.blame()
+                    : "no response within connectTimeout of " + cluster.connectMillis() + " ms";
+        } else if (!(e instanceof SSLException)) {
+            return e.getMessage() + ofCall.blame();
         } else if (has(e, CertPathBuilderException.class)) {
             return "the issuer of the node's certificate is not trusted. Add ca=FILE to the URL, where FILE is a PEM file"
                     + " with the issuer's certificate";

@@ -95,7 +95,7 @@ public final class Call {
         } else if (isCancelled()) {
             return new NodeException(Reason.CANCELLED, "cancelled", e);
         } else if (deadline.hasPassed()) {
-            return new NodeException(Reason.TIMED_OUT, "timed out waiting for the response", e);
+            return new NodeException(Reason.TIMED_OUT, "timed out waiting for the response" + deadline.blame(), e);
         }
         return new NodeException(Reason.BROKEN, "no response from the node: " + e.getMessage(), e);
     }

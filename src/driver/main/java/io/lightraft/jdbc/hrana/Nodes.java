@@ -78,14 +78,15 @@ final class Nodes {
                 failed(node);
             }
             if (!anyIsReachable || deadline.hasPassed()) {
-                throw unreachable(cluster, lastFailure);
+                throw unreachable(cluster, lastFailure, call.deadline());
             }
             pause(Math.min(BACKOFF.pauseAfter(round).toMillis(), deadline.remainingMillis()));
         }
     }
 
-    private static NodeException unreachable(ClusterAddress cluster, @Nullable IOException lastFailure) {
-        String why = lastFailure == null ? "no host name could be resolved" : Advice.on(lastFailure);
+    private static NodeException unreachable(
+            ClusterAddress cluster, @Nullable IOException lastFailure, Deadline ofCall) {
+        String why = lastFailure == null ? "no host name could be resolved" : Advice.on(lastFailure, cluster, ofCall);
         return new NodeException(Reason.NOT_SENT, "cannot reach any node in " + cluster + ": " + why, lastFailure);
     }
 

@@ -71,6 +71,11 @@ public record ServerError(
         return cause() == ErrorCause.LOCK_NOT_AVAILABLE;
     }
 
+    /** Whether a node reports this when the request's time is up. */
+    public boolean mayBeTimeout() {
+        return is("SQLITE_INTERRUPT") || is(UNKNOWN) || is(NO_LEADER) || (is(BUSY) && !isDeadlock() && !isConflict());
+    }
+
     /** Returns the extended code if there is one, and otherwise the code. */
     public String specificCode() {
         return extendedCode == null ? code : extendedCode;

@@ -98,7 +98,8 @@ public final class SingleNodeStream extends NetworkStream {
         } catch (IOException e) {
             failure = e;
         }
-        throw new NodeException(Reason.NOT_SENT, "cannot reach " + host + ": " + Advice.on(failure), failure);
+        throw new NodeException(
+                Reason.NOT_SENT, "cannot reach " + host + ": " + Advice.on(failure, cluster, call.deadline()), failure);
     }
 
     private Proxy proxyFor(ClusterAddress.Host host) {

@@ -71,7 +71,7 @@ public final class ConnectionUrl {
         }
         readProperties(info);
         for (Map.Entry<Property, String> value : values.entrySet()) {
-            value.setValue(value.getKey().normalize(value.getValue()));
+            value.setValue(value.getKey().normalize(value.getValue(), compatibility()));
         }
         if (isPostgresql()) {
             implyPostgresql();

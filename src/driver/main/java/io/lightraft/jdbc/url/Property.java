@@ -1,5 +1,6 @@
 package io.lightraft.jdbc.url;
 
+import io.lightraft.jdbc.value.CompatibilityMode;
 import io.lightraft.jdbc.value.TimeoutText;
 import java.sql.DriverPropertyInfo;
 import java.sql.SQLException;
@@ -15,8 +16,8 @@ public enum Property {
     TOKEN("", "", "Access token, instead of a user name and password"),
     TLS("false", "true|false", "Whether to use TLS. Without ca, the JVM's trust store verifies the nodes"),
     CA("", "", "PEM file with the CA certificates to trust. Enables TLS"),
-    CONNECT_TIMEOUT("5000", "", "Timeout for connecting to a node, in milliseconds or with a unit (5s)"),
-    SOCKET_TIMEOUT("0", "", "Timeout for a statement, in milliseconds or with a unit (5s). 0 means no limit"),
+    CONNECT_TIMEOUT("5000", "", "Timeout for connecting to a node, such as 5s"),
+    SOCKET_TIMEOUT("0", "", "Timeout for a statement, such as 30s. 0 means no limit"),
     COMPATIBILITY(
             "sqlite",
             "sqlite|postgresql-15",
@@ -107,9 +108,9 @@ public enum Property {
     }
 
     /** Checks a value, and returns it in one spelling: a choice in lower case, a timeout in milliseconds. */
-    String normalize(String value) throws SQLException {
+    String normalize(String value, CompatibilityMode mode) throws SQLException {
         if (this == CONNECT_TIMEOUT || this == SOCKET_TIMEOUT) {
-            return normalizeTimeout(value);
+            return normalizeTimeout(value, mode.isPostgresql());
         } else if (choices.isEmpty()) {
             return value;
         }
@@ -120,11 +121,13 @@ public enum Property {
         return choice;
     }
 
-    private String normalizeTimeout(String value) throws SQLException {
-        Integer millis = TimeoutText.millis(value);
+    /** PostgreSQL's driver counts a bare number in seconds, and most others in milliseconds. */
+    private String normalizeTimeout(String value, boolean isPostgresql) throws SQLException {
+        Integer millis = TimeoutText.millis(value, isPostgresql ? "s" : "ms");
         int least = this == CONNECT_TIMEOUT ? 1 : 0;
         if (millis == null || millis < least) {
-            throw invalid(value, "a duration such as 5s, or a number of milliseconds, from " + least + "ms to 24d");
+            String unit = isPostgresql ? "seconds" : "milliseconds";
+            throw invalid(value, "a duration such as 5s, or a number of " + unit + ", from " + least + "ms to 24d");
         }
         return millis.toString();
     }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Parses timeouts such as {@code 500ms}, {@code 1.5s} and {@code 1m30s}. This is the grammar of the server's {@code
- * DurationText}, which the driver's jar doesn't have. A bare number is milliseconds, as in other JDBC drivers.
+ * DurationText}, which the driver's jar doesn't have.
  */
 public final class TimeoutText {
 
@@ -34,10 +34,11 @@ public final class TimeoutText {
     /**
      * Returns the milliseconds, rounded up because 0 means no limit.
      *
+     * @param bareUnit the unit of a number that has none
      * @return null if the text is not a duration, or too long a one for JDBC's {@code int}
      */
-    public static @Nullable Integer millis(String text) {
-        String withUnit = BARE.matcher(text).matches() ? text + "ms" : text.toLowerCase(Locale.ROOT);
+    public static @Nullable Integer millis(String text, String bareUnit) {
+        String withUnit = BARE.matcher(text).matches() ? text + bareUnit : text.toLowerCase(Locale.ROOT);
         if (!WHOLE.matcher(withUnit).matches()) {
             return null;
         }

@@ -103,6 +103,15 @@ class ConnectionUrlTests {
     }
 
     @ParameterizedTest
+    @CsvSource({"30, 30000", "30ms, 30", "1m, 60000"})
+    void aBareNumberIsSecondsAsInPostgresqlsDriverUnderItsMode(String given, long millis) throws SQLException {
+        for (Property property : List.of(Property.CONNECT_TIMEOUT, Property.SOCKET_TIMEOUT)) {
+            assertThat(url(property, given + "&compatibility=postgresql-15").number(property))
+                    .isEqualTo(millis);
+        }
+    }
+
+    @ParameterizedTest
     @CsvSource({"'//,/', names no host", "//localhost/?token=abc%0A, line break"})
     void refusesWhatCouldMakeNoValidRequest(String rest, String reason) {
         assertThatThrownBy(() -> new ConnectionUrl(ConnectionUrl.PREFIX + rest, new Properties()))
