@@ -43,7 +43,7 @@ final class TransactionStarter {
             case "deferred" -> BeginMode.DEFERRED;
             default -> null;
         };
-        concurrent = how.equals("concurrent") || url.isReadCommitted();
+        concurrent = how.equals("concurrent") || url.isReadCommitted() || url.isPostgresql();
         policy = AutoBeginPolicy.of(url.cluster().hosts());
         this.deadlocks = deadlocks;
         this.sender = sender;
