@@ -181,7 +181,7 @@ final class ExecutionPolicy {
             TransactionState state, TransactionRecord record, long nowNanos, Duration idle, Duration maxIdle) {
         if (!(state instanceof Exclusive exclusive)
                 || !record.locksRows()
-                || !record.state().canLendLock()
+                || !record.state().canWait()
                 || !onlySavesReplays(exclusive)) {
             return false;
         } else if (record.state().logsStatements()) { // its replay may take as long as all its work so far

@@ -72,7 +72,7 @@ public enum RecordState {
         return this == SERIALIZABLE_MIGRATION || this == MIGRATION;
     }
 
-    /** Whether its transaction may give up the write lock without having to wait, just to let others write. */
+    /** Whether its transaction may give up the write lock for good, and continue as a concurrent one. */
     public boolean canLendLock() {
         return canWait() && !isMigration();
     }

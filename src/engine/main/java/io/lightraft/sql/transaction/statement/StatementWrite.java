@@ -12,9 +12,11 @@ import io.lightraft.sql.transaction.lock.LockMode;
 import io.lightraft.sql.transaction.lock.LockSet;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.replay.Execution;
+import io.lightraft.sql.transaction.replay.RecordState;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.report.FallbackCause;
 import io.lightraft.sql.transaction.report.LockReason;
+import io.lightraft.sql.transaction.rewrite.RedefinedTables;
 import java.sql.SQLException;
 import java.util.Optional;
 
@@ -71,13 +73,25 @@ record StatementWrite(Attempt attempt, Statement statement) {
             attempt.workspace.undoTrial();
             return attempt.answer(run.result());
         }
+        boolean hasChangedSchema = !head().countsRows() && connection.schemaVersion() != schemaVersion;
+        if (!hasChangedSchema && isFirstCreate()) { // IF NOT EXISTS has found it, so the write lock can go back
+            attempt.workspace.undoTrial();
+            return attempt.answerWithoutChange(run.result());
+        }
         record.fallBack(cause, attempt.request.text());
         record.addLockedTables(tables.tables());
-        if (!head().countsRows() && connection.schemaVersion() != schemaVersion) {
+        if (hasChangedSchema) {
             record.changeDefinitions();
         }
         keep(run);
         return new Outcome.Done(run.result());
+    }
+
+    /** Whether it is a CREATE of a lasting object, in a transaction that has only changed rows so far. */
+    private boolean isFirstCreate() {
+        return attempt.record.state() == RecordState.WRITE_SET
+                && RedefinedTables.isDefinition(attempt.request.text())
+                && head().verb().equals("CREATE");
     }
 
     private void keep(Execution run) throws SQLException {
