@@ -225,7 +225,9 @@ final class PostgresExecution implements Runner {
                 work.run();
             } else if (Compatibility.createsTemporaryTable(sql)) {
                 AllOrNothing.run(session, call, work);
-            } else {
+            } else if (!session.isReadCommitted()
+                    || session.isReadOnly()
+                    || !compatibility.createsExisting(sql, steps)) {
                 steps.changeSchema(work);
             }
         } finally {

@@ -15,6 +15,12 @@ final class SqliteSession implements Compatibility.Session {
     /** How long a write outside the transaction may wait. The transaction itself may hold its row. */
     private static final long OUTSIDE_MILLIS = 5_000;
 
+    /**
+     * Changes nothing, but takes the write lock as DDL does. The lock of a FOR UPDATE would be the program's own, which
+     * the leader may not lend to others.
+     */
+    private static final String BEGIN_SCHEMA_CHANGE = "DROP TRIGGER IF EXISTS lightraft_schema_change";
+
     private final LightraftConnection connection;
     private final DriverSession session;
     private final Runner sqlite;
@@ -43,7 +49,7 @@ final class SqliteSession implements Compatibility.Session {
     /** Runs a change all or nothing. The write lock keeps the schema as it is read. */
     void changeSchema(AllOrNothing.Work change) throws SQLException {
         AllOrNothing.run(session, call, () -> {
-            execute("SELECT 1 FOR UPDATE");
+            execute(BEGIN_SCHEMA_CHANGE);
             change.run();
         });
     }

@@ -369,6 +369,13 @@ public final class Compatibility {
         return Statements.acceptTemporaryTable(new Cursor(sql.text()));
     }
 
+    /** Whether it is a CREATE TABLE or SEQUENCE that IF NOT EXISTS leaves nothing to do. That takes no lock to find out. */
+    public boolean createsExisting(ParsedSql sql, Session session) throws SQLException {
+        Cursor words = new Cursor(sql.text());
+        return words.accept("CREATE TABLE IF NOT EXISTS", "CREATE SEQUENCE IF NOT EXISTS")
+                && tables(session).isCreated(words.qualifiedName());
+    }
+
     /**
      * Runs the statements that one stands for. Unless it {@link #buildsIndex} or {@link #createsTemporaryTable}, the
      * caller holds the write lock. It rolls back if this fails.
@@ -394,14 +401,17 @@ public final class Compatibility {
                 return new ResultTypes(query, ParameterTypes.NONE).forCopy(cache.catalog(session));
             }
         };
-        Schema schema = new Schema(session);
-        SearchPath path = variables.searchPath().withoutMissing(schema);
         try {
-            new Statements(new Tables(schema, new Casts(dateTimes()), ofUrl.zone(), path, Dialect.POSTGRESQL), queries)
-                    .run(sql.text());
+            new Statements(tables(session), queries).run(sql.text());
         } catch (Refusal refusal) {
             throw refusal.within(sql.text());
         }
+    }
+
+    private Tables tables(Session session) throws SQLException {
+        Schema schema = new Schema(session);
+        SearchPath path = variables.searchPath().withoutMissing(schema);
+        return new Tables(schema, new Casts(dateTimes()), ofUrl.zone(), path, Dialect.POSTGRESQL);
     }
 
     /** Returns SQLite's name for one of PostgreSQL's types. It is empty for an unknown one, such as an enum. */

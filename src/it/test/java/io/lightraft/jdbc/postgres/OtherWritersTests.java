@@ -7,7 +7,10 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
@@ -25,7 +28,7 @@ class OtherWritersTests {
         other = node.connect(OPTION);
         on(other).execute("""
                 CREATE TABLE version(n int); INSERT INTO version VALUES (0); CREATE TABLE job(id int PRIMARY KEY);
-                CREATE SEQUENCE ticket; CREATE VIEW jobs AS SELECT id FROM job""");
+                CREATE SEQUENCE ticket""");
     }
 
     @AfterEach
@@ -57,5 +60,34 @@ class OtherWritersTests {
             assertWriteLockIsFree();
             writer.commit();
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "CREATE TABLE IF NOT EXISTS version(n int)",
+                "create table if not exists public.VERSION(n int)",
+                "CREATE SEQUENCE IF NOT EXISTS ticket"
+            })
+    void creatingWhatExistsTakesNoLock(String create) throws SQLException {
+        try (Connection library = begin(OPTION)) {
+            on(library).execute(create);
+            on(library).update("UPDATE version SET n = 1");
+            assertWriteLockIsFree();
+            library.commit();
+        }
+    }
+
+    @Test
+    @Tag("thorough")
+    void aMigrationMayWaitForAStepOnAnotherConnection() throws SQLException {
+        try (Connection library = begin(OPTION)) {
+            on(library).execute("CREATE TABLE IF NOT EXISTS steps(done int); INSERT INTO steps VALUES (0)");
+            on(other).execute("ALTER TABLE job ADD COLUMN due date");
+            on(library).update("UPDATE steps SET done = 1");
+            library.commit();
+        }
+        assertThat(on(other).queryForObject("SELECT done + (SELECT count(due) FROM job) FROM steps", Integer.class))
+                .isOne();
     }
 }
