@@ -126,7 +126,7 @@ public final class EscapeFunctions {
         // A date stays a date, or it would not equal a stored one.
         return unit.matches("SECOND|MINUTE|HOUR")
                 ? timestamp
-                : "iif($3 = date($3), date(" + shift + "), " + timestamp + ")";
+                : "iif(length($3) = length(date($3)), date(" + shift + "), " + timestamp + ")";
     }
 
     /** Counts complete units. */
