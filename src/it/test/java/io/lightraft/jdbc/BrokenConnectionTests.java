@@ -12,6 +12,7 @@ import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
 import java.sql.Statement;
 import java.util.Map;
+import java.util.Properties;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -84,7 +85,9 @@ class BrokenConnectionTests {
     }
 
     private void connect(String properties) throws SQLException {
-        connection = DriverManager.getConnection(proxy.url() + properties);
+        Properties withoutLookups = new Properties(); // which would take the fault that is meant for a statement
+        withoutLookups.setProperty("types", "sqlite");
+        connection = DriverManager.getConnection(proxy.url() + properties, withoutLookups);
         statement = connection.createStatement();
     }
 

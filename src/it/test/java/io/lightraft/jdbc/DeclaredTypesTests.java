@@ -26,8 +26,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** With {@code types=declared}, a value takes the form of the column that it goes into. */
+/** By default, a value takes the form of the column that it goes into. */
 class DeclaredTypesTests extends StatementFixture {
+
+    private static final String AS_GIVEN = "?types=sqlite";
 
     private static final UUID ID = UUID.fromString("0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d");
 
@@ -65,7 +67,7 @@ class DeclaredTypesTests extends StatementFixture {
     }
 
     private void create(String type) throws SQLException {
-        create("?types=declared", type);
+        create("", type);
     }
 
     private static List<String> withParameterAndLiteral(List<String> statements, String text) {
@@ -155,7 +157,7 @@ class DeclaredTypesTests extends StatementFixture {
 
     @Test
     void everyWayToStoreRoundsUnderReadCommitted() throws SQLException {
-        create("?types=declared&isolation=read-committed", "NUMERIC(19, 2)");
+        create("?isolation=read-committed", "NUMERIC(19, 2)");
         for (String sql : WAYS_TO_STORE) {
             statement.execute("UPDATE t SET v = 0");
             run(sql.replace("?", "? * 0.5"), new BigDecimal("5.35"));
@@ -175,7 +177,7 @@ class DeclaredTypesTests extends StatementFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "?types=declared"})
+    @ValueSource(strings = {AS_GIVEN, ""})
     void aUuidFindsItsBytes(String properties) throws SQLException {
         create(properties, "BLOB");
         run("UPDATE t SET v = coalesce(?, v)", ID);
@@ -188,7 +190,7 @@ class DeclaredTypesTests extends StatementFixture {
 
     @Test
     void theTextOfAUuidFindsEitherFormInABlobColumn() throws SQLException {
-        create("", "BLOB");
+        create(AS_GIVEN, "BLOB");
         run("INSERT INTO t VALUES (2, ?)", ID);
         run("INSERT INTO t VALUES (3, ?)", ID.toString());
 
@@ -227,8 +229,8 @@ class DeclaredTypesTests extends StatementFixture {
     }
 
     @Test
-    void withoutTheOptionValuesAreStoredAsGivenAndKeepFifteenDigits() throws SQLException {
-        create("", "NUMERIC(19, 2)");
+    void withSqlitesTypesValuesAreStoredAsGivenAndKeepFifteenDigits() throws SQLException {
+        create(AS_GIVEN, "NUMERIC(19, 2)");
         for (String amount : List.of("3.7981", "9999999999999.99", "-8796093022208.03")) {
             run("UPDATE t SET v = ?", new BigDecimal(amount));
 
@@ -321,9 +323,9 @@ class DeclaredTypesTests extends StatementFixture {
             v = '9999-12-31 00:00:00.000' | ''
             v = '9999-12-31 00:00:00.000' | ?types=declared
             v = '9999-12-31'              | ?types=declared
-            v >= '2026-01-01'             | ''
+            v >= '2026-01-01'             | ?types=sqlite
             v > '2026-01-01T00:00'        | ?types=declared
-            v > other                     | ''
+            v > other                     | ?types=sqlite
             """)
     void aQueryUsesThePartialIndexWhoseConditionItRepeats(String condition, String creator) throws SQLException {
         create("TIMESTAMP, other TIMESTAMP, item INTEGER");
@@ -386,7 +388,7 @@ class DeclaredTypesTests extends StatementFixture {
     @Test
     void theManualsStatementConvertsOldRows() throws SQLException {
         create("TIMESTAMP");
-        try (Connection other = node.connect()) {
+        try (Connection other = node.connect(AS_GIVEN)) {
             other.createStatement().execute("UPDATE t SET v = '2026-03-01T10:00:00.5'");
         }
 
@@ -439,7 +441,7 @@ class DeclaredTypesTests extends StatementFixture {
     @Test
     void theLastDateIsStoredAndSortsLast() throws SQLException {
         create("DATE");
-        try (Connection other = node.connect()) {
+        try (Connection other = node.connect(AS_GIVEN)) {
             other.createStatement().execute("UPDATE t SET v = '" + LocalDate.MAX + "'");
         }
         assertThat(run("SELECT id FROM t WHERE v = ?", LocalDate.MAX)).isEqualTo("1");
@@ -542,7 +544,7 @@ class DeclaredTypesTests extends StatementFixture {
 
     @Test
     void aTextIsComparedWithMillisecondsAndWithText() throws SQLException {
-        create("?types=declared&dates=millis", "TIMESTAMP");
+        create("?dates=millis", "TIMESTAMP");
         run("UPDATE t SET v = ?", Timestamp.valueOf("2026-03-01 10:00:00"));
         run("INSERT INTO t VALUES (2, ?)", LocalDateTime.of(2026, 3, 1, 10, 0));
 
@@ -554,7 +556,7 @@ class DeclaredTypesTests extends StatementFixture {
 
     @Test
     void bothInstantsOfARepeatedHourAreReadBack() throws SQLException {
-        create("?types=declared&zone=Europe/Berlin", "TIMESTAMP");
+        create("?zone=Europe/Berlin", "TIMESTAMP");
         for (Instant at : List.of(Instant.parse("2026-10-25T00:30:00Z"), Instant.parse("2026-10-25T01:30:00Z"))) {
             run("UPDATE t SET v = ?", at);
 
@@ -564,9 +566,9 @@ class DeclaredTypesTests extends StatementFixture {
     }
 
     @Test
-    void aTextStillFindsWhatAClientWithoutTheOptionHasStoredForIt() throws SQLException {
+    void aTextStillFindsWhatAClientWithSqlitesTypesHasStoredForIt() throws SQLException {
         create("TIMESTAMP");
-        try (Connection other = node.connect()) {
+        try (Connection other = node.connect(AS_GIVEN)) {
             other.createStatement().execute("UPDATE t SET v = '2026-03-01T10:00:00Z'");
         }
 
@@ -574,7 +576,7 @@ class DeclaredTypesTests extends StatementFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "?types=declared"})
+    @ValueSource(strings = {AS_GIVEN, ""})
     void aRewrittenColumnKeepsItsLabel(String properties) throws SQLException {
         create(properties, "BLOB, price DECIMAL(9, 2), at TIMESTAMP");
         List<String> labels = List.of("sum(v = ?)", "price / 2", "at = ? AND id", "?", "at > CAST(? AS TIMESTAMP)");

@@ -71,8 +71,9 @@ class EncodingsTests {
     void aProgramSeesTheSameOverBothEncodings(String begin) throws SQLException {
         long seed = Seeds.fresh();
 
-        List<String> overFrames = run("?protocol=auto&begin=" + begin, new Random(seed));
-        List<String> overHttp = run("?protocol=http&begin=" + begin, new Random(seed));
+        // With declared types, a lookup of the schema may be the first to find a transaction lost.
+        List<String> overFrames = run("?types=sqlite&protocol=auto&begin=" + begin, new Random(seed));
+        List<String> overHttp = run("?types=sqlite&protocol=http&begin=" + begin, new Random(seed));
 
         for (int i = 0; i < CALLS; i++) {
             assertThat(overFrames.get(i)).as("call %d of seed %d", i, seed).isEqualTo(overHttp.get(i));

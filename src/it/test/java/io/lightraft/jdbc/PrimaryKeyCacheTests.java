@@ -35,8 +35,8 @@ class PrimaryKeyCacheTests extends StatementFixture {
     void concurrentInsertsKeepTheirReservedRowidsAndNeedNoFurtherLookup() throws Exception {
         statement.execute("CREATE TABLE t(id INTEGER PRIMARY KEY, v)");
         try (LossyProxy proxy = new LossyProxy(node.url);
-                Connection first = DriverManager.getConnection(proxy.url() + "?begin=concurrent");
-                Connection second = DriverManager.getConnection(proxy.url() + "?begin=concurrent")) {
+                Connection first = DriverManager.getConnection(proxy.url() + "?types=sqlite&begin=concurrent");
+                Connection second = DriverManager.getConnection(proxy.url() + "?types=sqlite&begin=concurrent")) {
             List<String> keys = new ArrayList<>();
             for (Connection writer : List.of(first, second, first)) {
                 writer.setAutoCommit(false);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.sql.Connection;
 import java.sql.JDBCType;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -122,7 +123,9 @@ class ValueTests extends StatementFixture {
             """)
     void decimalsHaveTheDeclaredScaleUnlessThatLosesDigits(String type, String stored, BigDecimal read)
             throws SQLException {
-        statement.execute("CREATE TABLE t(v " + type + "); INSERT INTO t VALUES(" + stored + ")");
+        try (Connection asGiven = node.connect("?types=sqlite")) {
+            asGiven.createStatement().execute("CREATE TABLE t(v " + type + "); INSERT INTO t VALUES(" + stored + ")");
+        }
         ResultSet row = firstRow("SELECT v FROM t");
 
         assertThat(row.getBigDecimal(1)).isEqualTo(read);

@@ -116,7 +116,7 @@ class ApplicationsTests {
 
     @Test
     void amountsAreRoundedIfThePropertySaysSo() {
-        application.withPropertyValues("lightraft.jdbc.types=declared").run(context -> {
+        application.run(context -> {
             JdbcTemplate db = new JdbcTemplate(context.getBean(DataSource.class));
             db.execute("CREATE TABLE tax(amount NUMERIC(19, 2))");
 

@@ -36,7 +36,7 @@ record ConnectionTraits(
                     ZoneOffset.UTC,
                     false,
                     new SchemaNames(),
-                    TypeMode.SQLITE,
+                    TypeMode.DECLARED,
                     LockScope.DATABASE,
                     CompatibilityMode.SQLITE);
         }

@@ -92,14 +92,13 @@ public final class ConnectionUrl {
 
     private void implyPostgresql() throws SQLException {
         values.putIfAbsent(Property.ISOLATION, "read-committed");
-        values.putIfAbsent(Property.TYPES, "declared");
         values.putIfAbsent(Property.CASE_SENSITIVE_LIKE, "on");
         if (!get(Property.TYPES).equals("declared")) {
             throw Property.TYPES.invalid(get(Property.TYPES), "declared, because compatibility is postgresql-15");
         } else if (writesMillis()) {
             throw invalid("compatibility=" + get(Property.COMPATIBILITY)
                     + " stores dates as text. Remove dates=millis, or replace"
-                    + " compatibility with isolation=read-committed&types=declared");
+                    + " compatibility with isolation=read-committed");
         }
     }
 

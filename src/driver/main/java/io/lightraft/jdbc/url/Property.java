@@ -21,7 +21,7 @@ public enum Property {
     COMPATIBILITY(
             "sqlite",
             "sqlite|postgresql-15",
-            "postgresql-15 runs an application from PostgreSQL or H2, with its migrations. It sets isolation and types"),
+            "postgresql-15 runs an application from PostgreSQL or H2, with its migrations. It sets isolation"),
     ISOLATION(
             "serializable",
             "serializable|read-committed",
@@ -33,8 +33,8 @@ public enum Property {
                     + " as predicted from earlier transactions (auto), or only when needed (concurrent)"),
     DATES("text", "text|millis", "Storage format of dates and times. millis is compatible with org.xerial:sqlite-jdbc"),
     TYPES(
-            "sqlite",
-            "sqlite|declared",
+            "declared",
+            "declared|sqlite",
             "declared gives decimals, timestamps, times and UUIDs the form of their column. sqlite stores them as given"),
     ZONE("UTC", "", "Time zone in which timestamps are stored as text"),
     LEVEL(

@@ -46,7 +46,7 @@ final class ColumnRemarks {
                 List.of(
                         type.declaration().scale().isPresent()
                                 ? "decimals are computed in floating point, and not rounded when stored. Add compatibility=postgresql-15 to the JDBC URL, and round() results in native SQL. Divide by 2.0 there, not by 2"
-                                : "decimals without a scale are computed in floating point, even with types=declared. Give them one in the source, as in NUMERIC(19, 2), or round() every result");
+                                : "decimals without a scale are computed in floating point. Give them one in the source, as in NUMERIC(19, 2), or round() every result");
             case FLOAT ->
                 List.of(
                         "floats keep their exact value, but show more digits: 19.99 as 19.989999771118164. Read them as float, or round() them");

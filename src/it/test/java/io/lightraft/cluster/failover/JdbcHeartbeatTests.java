@@ -388,7 +388,9 @@ class JdbcHeartbeatTests {
     }
 
     private Connection connect(String hosts, String properties) throws SQLException {
-        return open(new Driver().connect("jdbc:lightraft://" + hosts + "/?" + properties, new Properties()));
+        // No lookup of the schema may take the fault that is meant for a statement.
+        return open(
+                new Driver().connect("jdbc:lightraft://" + hosts + "/?types=sqlite&" + properties, new Properties()));
     }
 
     /** Returns the first value of a query, or the count of another statement. */

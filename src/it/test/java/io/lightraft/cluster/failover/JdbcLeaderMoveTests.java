@@ -362,7 +362,7 @@ class JdbcLeaderMoveTests {
     private String url(NodeProxy... hosts) {
         return Stream.of(hosts)
                 .map(NodeProxy::address)
-                .collect(Collectors.joining(",", "jdbc:lightraft://", "/?protocol=" + protocol));
+                .collect(Collectors.joining(",", "jdbc:lightraft://", "/?types=sqlite&protocol=" + protocol));
     }
 
     private void transferLeadershipToFollower() {
