@@ -31,6 +31,12 @@ final class JsonFunctions {
         List<Entry> entries = new ArrayList<>();
         for (int i = 0; i < call.count(); i += 2) {
             Value key = call.value(i);
+            if (key.isNull() || key.type().is(Kind.JSON, Kind.ARRAY)) {
+                throw Invalid.value(
+                        "22023",
+                        "The key " + call.expressions().tree.source(call.argument(i))
+                                + " of a JSON object is not a single value. Give it a text.");
+            }
             entries.add(
                     new Entry(key.text(), "json_quote('' || " + key.operand() + ")", json(call, call.argument(i + 1))));
         }

@@ -107,18 +107,20 @@ final class JsonOperators {
             Expression whole, Expression from, Optional<List<String>> steps, Fragment path, boolean asText)
             throws SQLException {
         Fragment json = json(whole, from);
+        boolean isBinary = whole instanceof Call call
+                ? call.function().startsWith("JSONB")
+                : types.of(from).equals(DataType.JSONB);
+        String text = isBinary ? JsonTexts.WITH_SPACES : JsonTexts.AS_TEXT;
         if (steps.isEmpty() || steps.get().stream().anyMatch(POSITION.asMatchPredicate())) {
             String found = asText
-                    ? "(SELECT " + JsonTexts.AS_TEXT.replace("$1", "found_").replace("$2", "'$'") + " FROM (SELECT "
+                    ? "(SELECT " + text.replace("$1", "found_").replace("$2", "'$'") + " FROM (SELECT "
                             + JsonSql.AT_PATH + " AS found_ LIMIT 1))"
                     : JsonSql.AT_PATH;
             return sql(whole, found, json, path);
         }
         String keys =
                 steps.get().stream().map(key -> "." + JsonText.quoted(key)).collect(Collectors.joining("", "$", ""));
-        return Fragment.fill(
-                        asText ? JsonTexts.AS_TEXT : "($1 -> $2)",
-                        List.of(json, Fragment.plain(SqlNames.literal(keys))))
+        return Fragment.fill(asText ? text : "($1 -> $2)", List.of(json, Fragment.plain(SqlNames.literal(keys))))
                 .sql();
     }
 

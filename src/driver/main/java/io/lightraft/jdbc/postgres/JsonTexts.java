@@ -33,9 +33,8 @@ final class JsonTexts {
     static final String AS_TEXT = "iif(substr($1 -> $2, 1, 1) IN ('\"', 'n'), $1 ->> $2, $1 -> $2)";
 
     /** Like {@link #AS_TEXT}, with the spaces of {@code jsonb} in an object or array. */
-    private static final String WITH_SPACES =
-            "CASE WHEN $1 -> $2 GLOB '[[{]*' THEN replace(replace(json_pretty($1 -> $2, ''),"
-                    + " ',' || char(10), ', '), char(10), '') ELSE " + AS_TEXT + " END";
+    static final String WITH_SPACES = "CASE WHEN $1 -> $2 GLOB '[[{]*' THEN replace(replace(json_pretty($1 -> $2, ''),"
+            + " ',' || char(10), ', '), char(10), '') ELSE " + AS_TEXT + " END";
 
     private final Expressions expressions;
     private final Rewriter out;
