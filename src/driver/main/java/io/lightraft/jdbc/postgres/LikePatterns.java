@@ -5,6 +5,7 @@ import static io.lightraft.jdbc.keys.RebuildScript.literal;
 import io.lightraft.jdbc.keys.RebuildScript;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -63,7 +64,9 @@ final class LikePatterns {
             return WILDCARDS;
         }
         List<Step> steps = new ArrayList<>();
-        steps.add(new Step(escape + escape, ESCAPE));
+        // Doubled, an escape that is also a wildcard stands for that character, and must not become the wildcard again.
+        steps.add(
+                new Step(escape + escape, Map.of("%", PERCENT, "_", UNDERSCORE).getOrDefault(escape, ESCAPE)));
         steps.add(new Step(escape + "%", PERCENT));
         steps.add(new Step(escape + "_", UNDERSCORE));
         steps.add(new Step(escape, ""));

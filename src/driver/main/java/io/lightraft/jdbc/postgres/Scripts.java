@@ -132,6 +132,12 @@ public final class Scripts {
             } else if (sql.startsWith("'", next)) {
                 text.append(sql.charAt(next++));
             } else {
+                if (text.codePoints().anyMatch(point -> Character.getType(point) == Character.SURROGATE)) {
+                    throw Invalid.statement(
+                            Invalid.SYNTAX,
+                            "The text " + Refusal.shortened(sql.substring(at, next))
+                                    + " has half of a surrogate pair. Write the character itself.");
+                }
                 replaceUpTo(next, literal(text.toString()));
                 return;
             }

@@ -22,6 +22,8 @@ final class TextFunctions {
 
     private static final Pattern POSTGRES_PATTERN = Pattern.compile("%[-*\\d]*[$IL]");
 
+    private static final Pattern STRING_FIELD = Pattern.compile("%%|%(-?[1-9]\\d*)?s");
+
     private TextFunctions() {}
 
     /** Returns the SQL for what {@code lpad} and {@code rpad} add to a text. */
@@ -41,13 +43,21 @@ final class TextFunctions {
     /** SQLite's function of this name is C's. Programs may use its patterns, but it knows none of PostgreSQL's except %s. */
     static void format(Invocation call) throws SQLException {
         call.keep();
-        String others = call.value(0).text().orElse("%?").replaceAll("%[%s]", "");
+        String pattern = call.value(0).text().orElse("%?");
+        String others = STRING_FIELD.matcher(pattern).replaceAll("");
         if (POSTGRES_PATTERN.matcher(others).find()) {
             throw call.refusal("Use only %s in its pattern. Write quote(x) for %L.");
         } else if (others.contains("%") || call.mayBeIndexed()) {
             return;
-        } else if (call.value(0).text().orElse("").replace("%%", "").split("%s", -1).length > call.count()) {
+        } else if (pattern.replace("%%", "").split("%", -1).length > call.count()) {
             throw Invalid.value("22023", "format has too few arguments. Give it one for each %s.");
+        }
+        // Without the flag !, SQLite counts a field's width in bytes.
+        String inCharacters = STRING_FIELD
+                .matcher(pattern)
+                .replaceAll(field -> field.group(1) == null ? field.group() : "%!" + field.group(1) + "s");
+        if (!inCharacters.equals(pattern)) {
+            call.expressions().out.replace(call.argument(0), SqlNames.literal(inCharacters));
         }
         for (int i = 1; i < call.count(); i++) {
             call.expressions().out.replace(call.argument(i), asText(call, i));
@@ -78,6 +88,11 @@ final class TextFunctions {
         } else if (pattern.isPresent()) {
             throw call.refusal("Write regexp_substr(text, pattern).");
         } else if (call.node().hasOwnSyntax()) {
+            if (call.count() == 3
+                    && call.argument(2) instanceof Literal length
+                    && length.value().startsWith("-")) {
+                throw Invalid.value("22011", "The length of a substring is negative. Give it 0 or more.");
+            }
             call.fill(
                     call.count() == 2
                             ? "substr($1, max($2, 1))"
@@ -132,6 +147,9 @@ final class TextFunctions {
         if (arguments.size() < 3 || arguments.size() > 4 || !flags.matches("[gi]*")) {
             throw new Refusal(
                     "regexp_replace", "Give it a text, a pattern, a replacement, and only the flags g and i.");
+        }
+        if (arguments.get(2).text().orElse("").contains("\\&")) {
+            throw call.refusal("Put the pattern in parentheses, and write \\1 for the whole match.");
         }
         String pattern = (flags.contains("i") ? "'(?si)(?:' || " : "'(?s)(?:' || ")
                 + arguments.get(1).operand() + " || ')'";
