@@ -40,16 +40,18 @@ final class CatalogTypes implements Types.Columns {
         if (view.isPresent() && stored.index() < view.get().row.size()) {
             Typed selected = view.get().types.typed(view.get().row.get(stored.index()));
             if (column.type().mayBeComputed() || selected.isCertain()) {
-                // The text of a view does not keep a cast to bigint, so a guessed integer may have been widened.
-                boolean mayBeWider = !selected.isCertain()
-                        && selected.type().is(Kind.INTEGER)
-                        && selected.type().bits() < Long.SIZE;
-                known.put(
-                        column,
-                        mayBeWider ? Typed.of(DataType.WIDE_INTEGER).guessedIf(/* isOnlyGuessed= */ true) : selected);
+                known.put(column, withAnyWidth(selected));
             }
         }
         return typeOf(column);
+    }
+
+    /** The text of a view does not keep a cast to bigint, so the width of its integers is unknown. */
+    private static Typed withAnyWidth(Typed selected) {
+        DataType type = selected.type();
+        return type.is(Kind.INTEGER) && type.bits() < Long.SIZE
+                ? Typed.of(DataType.integer(type.declared(), Long.SIZE)).guessedIf(selected.isGuessed())
+                : selected;
     }
 
     private Optional<View> view(String name) throws SQLException {
