@@ -6,6 +6,7 @@ import io.lightraft.jdbc.base.Unsupported;
 import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.metadata.ColumnsMetaData;
 import io.lightraft.jdbc.metadata.ColumnsMetaData.Origin;
+import io.lightraft.jdbc.postgres.NodeRefusals;
 import io.lightraft.jdbc.postgres.Refusal;
 import io.lightraft.jdbc.postgres.Untranslated;
 import io.lightraft.jdbc.syntax.Dialect;
@@ -128,11 +129,17 @@ class LightraftStatement extends PlainStatement {
         } catch (Refusal refusal) {
             throw refusal.within(statement.sql());
         } catch (SQLSyntaxErrorException e) {
-            boolean mayBePostgresql = connection.compatibility.isPresent() && Errors.isUnknownSql(e);
-            throw mayBePostgresql ? Untranslated.explain(e, statement.sql(), Errors.missingFunction(e)) : e;
+            boolean isSqlites = e.getErrorCode() == Errors.ERROR; // the driver's own errors have their advice
+            throw isSqlites && connection.compatibility.isPresent() ? explained(e, statement) : e;
         } finally {
             running = null;
         }
+    }
+
+    private static SQLException explained(SQLSyntaxErrorException e, BoundStatement statement) {
+        return Errors.isUnknownSql(e)
+                ? Untranslated.explain(e, statement.sql(), Errors.missingFunction(e))
+                : NodeRefusals.explain(e);
     }
 
     /** Starts the query timeout, and lets {@link #cancel} find the call. The caller clears {@link #running}. */
