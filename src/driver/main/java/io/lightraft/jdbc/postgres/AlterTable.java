@@ -210,7 +210,11 @@ final class AlterTable {
     /** SQLite wouldn't check that it exists. */
     private void requireParent(Constraint constraint) throws SQLException {
         if (constraint.isForeignKey()) {
-            schema.table(constraint.parent());
+            CreateTable own = edit().table;
+            DefinitionChecks.requireKey(
+                    own,
+                    constraint,
+                    SqlNames.same(constraint.parent(), name) ? own : schema.table(constraint.parent()));
         }
     }
 
@@ -341,6 +345,7 @@ final class AlterTable {
                 setDefault(column, "NULL");
             }
         } else if (action.sees("ADD GENERATED")) {
+            DefinitionChecks.requireNewIdentity(column);
             edit.makeIdentity(column, action);
             completeKey(column);
             change().byCopy();

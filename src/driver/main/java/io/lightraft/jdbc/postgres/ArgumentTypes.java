@@ -56,7 +56,9 @@ final class ArgumentTypes {
         row("SUM AVG", Takes.AMOUNT);
         row("BOOL_OR BOOL_AND EVERY", Takes.BOOLEAN);
         row("NTILE", Takes.INTEGER);
-        row("LAG LEAD NTH_VALUE", Takes.ANY, Takes.INTEGER);
+        row("PI RANDOM VERSION GEN_RANDOM_UUID");
+        row("LAG LEAD NTH_VALUE", Takes.ANY, Takes.INTEGER, Takes.ANY);
+        row("TO_JSON TO_JSONB JSON_AGG JSONB_AGG ARRAY_AGG", Takes.ANY);
         row("LOWER UPPER CHAR_LENGTH CHARACTER_LENGTH REVERSE", Takes.TEXT);
         row("LENGTH OCTET_LENGTH", Takes.STORED_TEXT);
         row("TRIM BTRIM LTRIM STRING_AGG STRPOS POSITION STARTS_WITH", Takes.STRING, Takes.STRING);
@@ -66,9 +68,9 @@ final class ArgumentTypes {
         row("SUBSTRING", Takes.STRING, Takes.POSITION_OR_PATTERN, Takes.POSITION_OR_PATTERN);
         row("LEFT RIGHT REPEAT LPAD RPAD", Takes.TEXT, Takes.INTEGER, Takes.TEXT);
         row("SPLIT_PART", Takes.TEXT, Takes.TEXT, Takes.INTEGER);
-        row("REGEXP_REPLACE REGEXP_SUBSTR", Takes.TEXT, Takes.TEXT);
-        row("EXTRACT DATE_PART DATE_TRUNC", Takes.TEXT, Takes.TIME);
-        row("CARDINALITY ARRAY_LENGTH JSON_ARRAY_LENGTH JSONB_ARRAY_LENGTH", Takes.JSON);
+        row("REGEXP_REPLACE REGEXP_SUBSTR", Takes.TEXT, Takes.TEXT, Takes.ANY, Takes.ANY, Takes.ANY, Takes.ANY);
+        row("EXTRACT DATE_PART DATE_TRUNC", Takes.TEXT, Takes.TIME, Takes.TEXT);
+        row("CARDINALITY ARRAY_LENGTH JSON_ARRAY_LENGTH JSONB_ARRAY_LENGTH", Takes.JSON, Takes.ANY);
     }
 
     private ArgumentTypes() {}
@@ -79,10 +81,18 @@ final class ArgumentTypes {
         }
     }
 
-    /** The translation or the node refuses a wrong number of arguments. */
+    /** The translation or the node refuses a call that has too few arguments. */
     static void require(Call call, Types types, SyntaxTree tree) throws SQLException {
-        List<Takes> row = ROWS.getOrDefault(call.function(), List.of());
-        for (int i = 0; i < Math.min(row.size(), call.arguments().size()); i++) {
+        List<Takes> row = ROWS.get(call.function());
+        if (row == null) {
+            return;
+        } else if (call.arguments().size() > row.size()) {
+            throw Invalid.statement(
+                    Invalid.UNDEFINED_FUNCTION,
+                    "wrong number of arguments to function " + call.function().toLowerCase(Locale.ROOT)
+                            + "(). Remove the last one.");
+        }
+        for (int i = 0; i < call.arguments().size(); i++) {
             Expression argument = call.arguments().get(i);
             Typed typed = types.typed(argument);
             Takes wanted = row.get(i);

@@ -112,18 +112,7 @@ public final class Compatibility {
                 ParsedSql written = ParsedSql.of(Setval.selfContained(sql));
                 Optional<Binding> binding = Binding.of(written, catalog, settings.parameterTypes());
                 if (binding.isEmpty()) {
-                    Expressions.refuseIfOnlySqliteReads(sql, written.tree(Dialect.SQLITE));
-                    TypedSql unchanged = TypedSql.unchanged(ParsedSql.of(sql));
-                    return new Rewritten(
-                            unchanged,
-                            "",
-                            unchanged,
-                            Set.of(),
-                            Set.of(),
-                            Set.of(),
-                            Map.of(),
-                            Map.of(),
-                            RepeatedKeys.NONE);
+                    throw Untranslated.unreadable(sql);
                 }
                 DataStatement statement = new DataStatement(binding.get(), settings, isView);
                 Pass pass = statement.bind();

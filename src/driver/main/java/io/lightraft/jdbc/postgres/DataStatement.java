@@ -596,7 +596,8 @@ final class DataStatement implements DialectRules, Expressions.Context {
         if (!known.isEmpty() && !known.contains(SqlNames.literal(text))) {
             throw Invalid.value(
                     Invalid.TEXT_REPRESENTATION,
-                    SqlNames.literal(text) + " is no label of its enum. Use one of " + String.join(", ", known) + ".");
+                    SqlNames.literal(text) + " is not a label of the enum. Use one of " + String.join(", ", known)
+                            + ".");
         }
     }
 

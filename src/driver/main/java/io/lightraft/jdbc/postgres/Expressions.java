@@ -177,22 +177,6 @@ final class Expressions {
         }
     }
 
-    /** Returns empty for a text that neither database's grammar has. It is sent as it is, for the node's error. */
-    static Optional<SyntaxTree> parseDefinition(String sql) throws SQLException {
-        Optional<SyntaxTree> tree = SyntaxTree.parseDefinition(sql, Dialect.POSTGRESQL);
-        if (tree.isEmpty()) {
-            refuseIfOnlySqliteReads(sql, SyntaxTree.parseDefinition(sql, Dialect.SQLITE));
-        }
-        return tree;
-    }
-
-    /** SQLite takes {@code tags[1]} for a column with an alias. */
-    static void refuseIfOnlySqliteReads(String sql, Optional<SyntaxTree> forSqlite) throws Refusal {
-        if (forSqlite.isPresent()) {
-            throw new Refusal(sql, "Write an array's element as tags ->> 0, and quote names with double quotes.");
-        }
-    }
-
     /** Rewrites a definition, and returns it. It has a type if it is one expression. */
     Value rewriteDefinition() throws SQLException {
         for (Syntax node : tree.nodes()) {

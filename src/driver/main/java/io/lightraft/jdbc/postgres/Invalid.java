@@ -9,6 +9,7 @@ final class Invalid {
 
     static final String SYNTAX = "42601";
     static final String UNDEFINED_COLUMN = "42703";
+    static final String AMBIGUOUS_COLUMN = "42702";
     static final String UNDEFINED_FUNCTION = "42883";
     static final String TYPE_MISMATCH = "42804";
     static final String GROUPING = "42803";

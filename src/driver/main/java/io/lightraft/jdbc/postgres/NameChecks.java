@@ -6,18 +6,23 @@ import io.lightraft.jdbc.syntax.Expression.Star;
 import io.lightraft.jdbc.syntax.Expression.Subquery;
 import io.lightraft.jdbc.syntax.Name;
 import io.lightraft.jdbc.syntax.Names;
+import io.lightraft.jdbc.syntax.Span;
 import io.lightraft.jdbc.syntax.Syntax;
 import io.lightraft.jdbc.syntax.Syntax.Delete;
+import io.lightraft.jdbc.syntax.Syntax.Derived;
 import io.lightraft.jdbc.syntax.Syntax.From;
 import io.lightraft.jdbc.syntax.Syntax.Item;
+import io.lightraft.jdbc.syntax.Syntax.NamedQuery;
 import io.lightraft.jdbc.syntax.Syntax.Select;
 import io.lightraft.jdbc.syntax.Syntax.Update;
 import io.lightraft.jdbc.syntax.Syntax.Upsert;
 import io.lightraft.jdbc.syntax.SyntaxTree;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -30,6 +35,9 @@ final class NameChecks {
     private final Binding binding;
     private final SyntaxTree tree;
     private final Names names;
+
+    /** By the place of a table or subquery. */
+    private final Map<Span, Set<String>> repeatedNames = new HashMap<>();
 
     NameChecks(Binding binding) {
         this.binding = binding;
@@ -53,6 +61,8 @@ final class NameChecks {
         for (Name table : binding.writtenTables()) {
             requireSchema(table, path);
         }
+        boolean hasSubqueries =
+                tree.nodes().stream().anyMatch(node -> node instanceof Derived || node instanceof NamedQuery);
         for (Syntax node : tree.nodes()) {
             if (node instanceof Select select
                     && select.items().stream().anyMatch(item -> item.alias().isPresent())) {
@@ -70,8 +80,38 @@ final class NameChecks {
                         .toList());
             } else if (node instanceof Syntax.Insert insert) {
                 refuseRepeated(insert.columns());
+            } else if (node instanceof Reference name && hasSubqueries) {
+                refuseAmbiguous(name);
             }
         }
+        new ClauseChecks(binding).require();
+    }
+
+    /** Of a subquery's columns with one name, SQLite takes the first. */
+    private void refuseAmbiguous(Reference name) throws SQLException {
+        Optional<Syntax> source = names.sourceOf(name);
+        if (source.isPresent()
+                && repeatedNamesOf(source.get()).contains(name.name().key())) {
+            throw Invalid.statement(
+                    Invalid.AMBIGUOUS_COLUMN,
+                    "The column " + tree.source(name)
+                            + " is ambiguous. Give the subquery's columns different aliases.");
+        }
+    }
+
+    private Set<String> repeatedNamesOf(Syntax source) throws SQLException {
+        Set<String> repeated = repeatedNames.get(source.span());
+        if (repeated == null) {
+            repeated = new HashSet<>();
+            Set<String> seen = new HashSet<>();
+            for (Names.Column column : names.columns(source)) {
+                if (!seen.add(Name.key(column.name()))) {
+                    repeated.add(Name.key(column.name()));
+                }
+            }
+            repeatedNames.put(source.span(), repeated);
+        }
+        return repeated;
     }
 
     /** Refuses {@code staging.t} if the one table with that name is in another schema. */

@@ -62,11 +62,18 @@ final class Ranges {
                 && !types.of(operation).equals(DataType.LONG_SUM);
     }
 
+    /** PostgreSQL drops the bits that leave the type, and SQLite keeps 64. */
+    private boolean shiftsNarrowInteger(Binary operation) throws SQLException {
+        return operation.operator().equals("<<") && types.of(operation).bits() < Long.SIZE;
+    }
+
     /** Call it for each node, when it has been rewritten. */
     void guard(Syntax node) throws SQLException {
         Optional<String> template = Optional.empty();
         if (node instanceof Binary operation && grows(operation) && !checkedOutside.contains(node.span())) {
             template = ofInteger(operation, largest(operation));
+        } else if (node instanceof Binary shift && shiftsNarrowInteger(shift)) {
+            template = ofInteger(shift, Double.POSITIVE_INFINITY);
         } else if (node instanceof Cast cast && !types.isSqlites(cast)) {
             template = ofCast(cast);
         } else if (node instanceof Call call) {

@@ -142,8 +142,20 @@ final class Sequences {
         } else if (option.accept("RESTART")) {
             set(name, "next_val = " + (option.isAtEnd() ? "start_with" : option.number()));
         } else if (option.accept("OWNED BY")) {
-            set(name, "is_owned = " + !option.name().equalsIgnoreCase("NONE"));
-        } else if (option.accept("AS", "CACHE", "OWNER TO")) {
+            Cursor.Name owner = option.qualifiedName();
+            boolean isOwned = !owner.name().equalsIgnoreCase("NONE");
+            if (isOwned
+                    && schema.columns(owner.schema()).stream()
+                            .noneMatch(column -> SqlNames.same(column, owner.name()))) {
+                throw Schema.invalid("The sequence " + name + " can't be owned by " + owner.name()
+                        + ", which is not a column. Write OWNED BY table.column.");
+            }
+            set(name, "is_owned = " + isOwned);
+        } else if (option.accept("AS")) {
+            if (!DataType.of(option.word()).is(DataType.Kind.INTEGER)) {
+                throw Invalid.value("22023", "A sequence counts integers. Write AS smallint, integer or bigint.");
+            }
+        } else if (option.accept("CACHE", "OWNER TO")) {
             option.word();
         } else if (!option.accept("NO MINVALUE", "NOMINVALUE", "NO CYCLE", "NOCYCLE", "NO CACHE", "NOCACHE")) {
             throw option.refusal("Remove this option of the sequence.");

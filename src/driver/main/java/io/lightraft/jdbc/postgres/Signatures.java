@@ -13,7 +13,8 @@ import java.util.Map;
 
 /**
  * The functions that the driver knows: the type of each one's result, and its SQL for SQLite. To add a function, add a
- * row. One without a row is sent as it is, and has the type of the arguments among which it chooses, or none.
+ * row. One without a row is refused, unless it is among the {@link SqliteFunctions}. Those have the type of the arguments
+ * among which they choose, or none.
  */
 final class Signatures {
     /** Infers the type of a call. */
@@ -49,6 +50,7 @@ final class Signatures {
         row("GREATEST", CHOSEN, call -> Choices.extreme(call, "max"));
         row("LEAST", CHOSEN, call -> Choices.extreme(call, "min"));
 
+        row("MIN MAX LAG LEAD FIRST_VALUE LAST_VALUE NTH_VALUE", CHOSEN, KEPT);
         row("ANY ALL SOME", DataType.UNKNOWN, ArrayFunctions::requireSearch);
 
         // Numbers
@@ -58,6 +60,7 @@ final class Signatures {
         rule("ROUND", Types::ofRounded, NumberFunctions::round);
         rule("MOD", Types::ofRemainder, NumberFunctions::mod);
         row("SQRT POWER EXP LN LOG LOG10 PI DEGREES RADIANS SIN COS TAN ASIN ACOS ATAN ATAN2", DataType.DOUBLE, KEPT);
+        row("POW", DataType.UNKNOWN, KEPT); // Hibernate's dialect computes with it by SQLite's rules
         row("COT SINH COSH TANH ASINH ACOSH ATANH", DataType.DOUBLE, KEPT);
         rule("RANDOM", always(DataType.DOUBLE), call -> call.computed(Term.DECIMAL, NumberFunctions::random));
 
@@ -70,6 +73,7 @@ final class Signatures {
         row("STRING_AGG", DataType.TEXT, TextFunctions::stringAgg);
         row("ROW_NUMBER RANK DENSE_RANK", DataType.BIGINT, KEPT);
         row("CUME_DIST PERCENT_RANK", DataType.DOUBLE, KEPT);
+        row("PERCENTILE_CONT PERCENTILE_DISC MODE", DataType.UNKNOWN, KEPT); // without WITHIN GROUP they are SQLite's
         row("NTILE", DataType.INTEGER, KEPT);
         row("VARIANCE", DataType.UNKNOWN, NumberFunctions::variance);
 
@@ -79,6 +83,7 @@ final class Signatures {
         row("LENGTH OCTET_LENGTH", DataType.INTEGER, KEPT);
         row("CHAR_LENGTH CHARACTER_LENGTH", DataType.INTEGER, renamed("length"));
         row("TRIM REPLACE REVERSE", DataType.TEXT, KEPT);
+        row("SHA256 UNISTR", DataType.UNKNOWN, KEPT);
         row("SUBSTR", DataType.TEXT, TextFunctions::substr);
         row("BTRIM LTRIM RTRIM", DataType.TEXT, TextFunctions::trim);
         row("SUBSTRING", DataType.TEXT, TextFunctions::substring);
@@ -156,6 +161,7 @@ final class Signatures {
         // Keys
         row("GEN_RANDOM_UUID UUID_GENERATE_V4 RANDOM_UUID UUIDV4 UUID", DataType.UUID, renamed("uuid4"));
         row("UUIDV7", DataType.UUID, renamed("uuid7"));
+        row("PG_GET_SERIAL_SEQUENCE", DataType.UNKNOWN, KEPT); // the call around it reads it
         row("NEXTVAL CURRVAL SETVAL", DataType.BIGINT, SequenceFunctions::translate);
     }
 
@@ -163,6 +169,10 @@ final class Signatures {
 
     static Signature of(Call call) {
         return ROWS.getOrDefault(call.function(), UNKNOWN);
+    }
+
+    static boolean has(Call call) {
+        return ROWS.containsKey(call.function());
     }
 
     /** Whether it gives the current time. */

@@ -119,6 +119,10 @@ final class Statements {
             words.accept("IF NOT EXISTS");
             words.accept("AUTHORIZATION");
             String name = words.word();
+            words.until("CREATE", "GRANT");
+            if (!words.isAtEnd()) {
+                throw words.refusal("Create the schema first, and then each object with a statement of its own.");
+            }
             if (!name.equalsIgnoreCase(SearchPath.PUBLIC) && !schema.has(SearchPath.recordOf(name))) {
                 tables.enums.create(SearchPath.recordOf(name), " ", List.of());
             }

@@ -84,6 +84,7 @@ final class TableEdit {
         table.columns().set(table.columns().indexOf(given), column);
         // Only SQLite has columns without a type.
         DataType dataType = type.isEmpty() ? DataType.UNKNOWN : tables.typeNamed(type);
+        DefinitionChecks.requireColumn(written, dataType);
         boolean isSqlitesKey = plain.constraints().stream().anyMatch(Constraint::isAutoincrement)
                 || table.constraints().stream().anyMatch(key -> key.isAutoincrement() && key.covers(column.name()));
         setType(column, isSqlitesKey && dataType.declared().equals("INTEGER") ? DataType.WIDE_INTEGER : dataType);

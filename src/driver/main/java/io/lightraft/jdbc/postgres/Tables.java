@@ -159,6 +159,7 @@ final class Tables {
                     .set(i, Constraint.of(edit.translate(table.constraints().get(i))));
         }
         edit.completeKey();
+        DefinitionChecks.requireKeys(name.name(), table, schema);
         nameConstraints(name.name(), table);
         schema.run(table.sql());
         if (table.columns().stream().anyMatch(UpdateTimes::isMarked)) {
@@ -321,10 +322,8 @@ final class Tables {
     }
 
     private Value translate(String sql, Optional<CreateTable> table, Use use) throws SQLException {
-        SyntaxTree tree = Expressions.parseDefinition(sql).orElse(null);
-        if (tree == null) {
-            return new Value(sql, DataType.UNKNOWN);
-        }
+        SyntaxTree tree = SyntaxTree.parseDefinition(sql, Dialect.POSTGRESQL)
+                .orElseThrow(() -> Untranslated.unreadableDefinition(sql));
         List<CreateTable.Column> columns = table.map(CreateTable::columns).orElse(List.of());
         // A definition sees one table, so any qualifier is its name.
         String owner = tree.root().all(Reference.class).stream()

@@ -3,6 +3,7 @@ package io.lightraft.jdbc.postgres;
 import io.lightraft.jdbc.postgres.DataType.Kind;
 import io.lightraft.jdbc.postgres.Types.Typed;
 import io.lightraft.jdbc.syntax.Expression;
+import io.lightraft.jdbc.syntax.Expression.Between;
 import io.lightraft.jdbc.syntax.Expression.Binary;
 import io.lightraft.jdbc.syntax.Expression.Call;
 import io.lightraft.jdbc.syntax.Expression.Case;
@@ -44,17 +45,20 @@ final class TypeChecks {
     private final Expressions expressions;
     private final SyntaxTree tree;
     private final Types types;
+    private final CallChecks calls;
 
     TypeChecks(Expressions expressions) {
         this.expressions = expressions;
         tree = expressions.tree;
         types = expressions.types;
+        calls = new CallChecks(tree, types);
     }
 
     /** Call it for each node, from the inside out. */
     void check(Syntax node) throws SQLException {
         Comparison comparison = expressions.arrays.comparison(node).orElse(null);
         if (comparison != null) {
+            refuseOrderOfArrays(comparison);
             for (Expression other : comparison.others()) {
                 compare(comparison.whole(), comparison.left(), other);
             }
@@ -75,8 +79,10 @@ final class TypeChecks {
         } else if (node instanceof Case choice) {
             unify(choice, choice.results());
         } else if (node instanceof Call call) {
+            calls.require(call);
             unify(call, call.function().equals("ARRAY") ? call.arguments() : call.choices());
-            ArgumentTypes.require(call, types, tree);
+        } else if (node instanceof Cast cast && isArrayOfIntervals(cast)) {
+            throw new Refusal(cast.type(), "Keep the seconds of each interval.");
         } else if (node instanceof Cast cast && textOf(cast.value()).isPresent()) {
             requireLiteral(cast.value(), cast);
         } else if (node instanceof Cast cast && types.of(cast).is(Kind.DECIMAL, Kind.FLOAT)) {
@@ -87,6 +93,18 @@ final class TypeChecks {
             Literals.requireRange(number.value(), DataType.NUMERIC);
         } else if (node instanceof Query query) {
             checkArms(query);
+        }
+    }
+
+    /** SQLite would compare their texts. */
+    private void refuseOrderOfArrays(Comparison comparison) throws SQLException {
+        boolean needsOrder = comparison.whole() instanceof Between
+                || (comparison.whole() instanceof Binary operation
+                        && operation.operator().matches("[<>]=?"));
+        if (needsOrder && types.oneOf(comparison.sides()).type().is(Kind.ARRAY)) {
+            throw new Refusal(
+                    tree.source(comparison.whole()),
+                    "Arrays have no order here. Compare an element, as in tags ->> 0.");
         }
     }
 
@@ -111,12 +129,16 @@ final class TypeChecks {
         return node instanceof Unary not && not.operator().equals("NOT") ? List.of(not.operand()) : List.of();
     }
 
+    private static boolean isArrayOfIntervals(Cast cast) {
+        return cast.type().matches("(?is)interval\\b.*(]|ARRAY)");
+    }
+
     private void requireCondition(Expression condition) throws SQLException {
         Typed typed = types.typed(condition);
         if (textOf(condition).isPresent() || (typed.isCertain() && !mayBeBoolean(condition))) {
             throw Invalid.statement(
                     Invalid.TYPE_MISMATCH,
-                    "The condition " + tree.source(condition) + " is no boolean. Compare it with a value.");
+                    "The condition " + tree.source(condition) + " is not a boolean. Compare it with a value.");
         }
     }
 
@@ -161,7 +183,18 @@ final class TypeChecks {
             }
             case "%" -> requireOperands(operation, type -> type.is(Kind.INTEGER, Kind.DECIMAL));
             case "&", "|", "<<", ">>" -> requireOperands(operation, type -> type.is(Kind.INTEGER));
-            case "~", "~*", "!~", "!~*" -> requireOperands(operation, type -> type.is(Kind.TEXT));
+            case "~", "~*", "!~", "!~*" -> {
+                if (operation.right() instanceof Unary second
+                        && second.operator().equals("~")) {
+                    throw new Refusal(tree.source(operation), "Write LIKE for the operator ~~.");
+                }
+                requireOperands(operation, type -> type.is(Kind.TEXT));
+            }
+            case "->", "->>" -> {
+                if (isNoText(operation.left())) {
+                    throw noOperator(operation, operation.children());
+                }
+            }
             case "=>" -> { // only make_interval has named arguments
                 if (!textOf(operation.left()).equals(Optional.of("SECS"))) {
                     requireOperands(operation, type -> type.is(Kind.INTEGER));
@@ -172,7 +205,10 @@ final class TypeChecks {
                     throw noOperator(operation, operation.children());
                 }
             }
-            default -> {}
+            // JsonOperators and Clocks check these.
+            case "@>", "<@", "?", "?|", "?&", "#>", "#>>", "AT TIME ZONE" -> {}
+            case "AND", "OR" -> {} // their operands are conditions
+            default -> throw new Refusal("The operator " + operation.operator(), "Write it with a function.");
         }
         if (operation.isArithmetic() && types.of(operation).isNumber()) {
             requireLiteral(operation.left(), operation.right());

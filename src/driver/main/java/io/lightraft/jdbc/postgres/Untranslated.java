@@ -1,5 +1,8 @@
 package io.lightraft.jdbc.postgres;
 
+import io.lightraft.jdbc.syntax.Dialect;
+import io.lightraft.jdbc.syntax.Span;
+import io.lightraft.jdbc.syntax.SyntaxTree;
 import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.text.Tokens;
 import io.lightraft.jdbc.text.Tokens.Range;
@@ -11,7 +14,7 @@ import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds the construct of PostgreSQL or H2 for which SQLite has refused a statement, and says what to write instead. */
+/** Finds the construct of PostgreSQL or H2 for which a statement is refused, and says what to write instead. */
 public final class Untranslated {
 
     /** The most tokens that a construct has. */
@@ -92,12 +95,19 @@ public final class Untranslated {
             Construct.call("JSONB?_ARRAY_ELEMENTS(_TEXT)?", "Select the column value from json_each(doc)."),
             Construct.call("JSONB_EACH_TEXT|JSON_EACH_TEXT", "Select the columns key and value from json_each(doc)."),
             Construct.call("STDDEV(_SAMP)?", "Write stdev."),
+            Construct.call("VAR_SAMP", "Write variance."),
+            Construct.call("ROW", "Leave out the word ROW."),
+            Construct.call("ASCII|CHR", "Write unicode(text) or char(number)."),
+            Construct.call("REGEXP_LIKE", "Write text ~ pattern."),
+            Construct.call("LASTVAL", "Write RETURNING, or currval('name')."),
             Construct.call("ENCODE", "Write lower(hex(x)), or encode it in the application."),
             Construct.call(
                     "CURRENT_(SCHEMA|DATABASE|SETTING)", "Settings can't be read. Write the value, such as 'public'."),
             new Construct("\\( \\S+ \\. \\*", "Write the table's name alone, as in json_agg(t)."),
             new Construct(": =", "Name an argument with =>."),
-            new Construct("\\[\\d*\\]?", "Write an array's first element as tags ->> 0."),
+            new Construct(
+                    "\\[(\\d*\\]?|.+\\])",
+                    "Write an array's first element as tags ->> 0, and quote names with double quotes."),
             Construct.call("DATEADD|TIMESTAMPADD", "Add an interval, as in x + n * INTERVAL '1 day'."),
             Construct.call("DATEDIFF", "Subtract two dates, or write extract(epoch FROM x - y)."),
             Construct.call("INITCAP", "Write upper(left(x, 1)) || lower(substr(x, 2)) for one word."),
@@ -131,9 +141,31 @@ public final class Untranslated {
             new Construct(
                     "(FROM|JOIN) \\w+ AS \\w+ \\(|(FROM|JOIN) \\w+ (?!WHERE|ON|USING|JOIN|AS)\\w+ \\(",
                     "Rename the columns in a subquery."),
+            new Construct("TRIM \\( \\S+ FROM", "Write trim(BOTH characters FROM text)."),
             new Construct("SHOW \\S+", "Settings can't be read. Leave the statement out."));
 
     private Untranslated() {}
+
+    /** Returns the error for a statement that the driver's grammar doesn't have. */
+    static SQLException unreadable(String sql) throws SQLException {
+        Span token = SyntaxTree.endOfGrammar(sql, Dialect.POSTGRESQL);
+        String place = token.length() == 0
+                ? "at end of input"
+                : "at or near \"" + Refusal.shortened(sql.substring(token.start(), token.end())) + '"';
+        return explain(Invalid.statement(Invalid.SYNTAX, "syntax error " + place), sql, Optional.empty());
+    }
+
+    /** Like {@link #unreadable}, for an expression or a constraint of a table or index. */
+    static SQLException unreadableDefinition(String sql) {
+        return explain(
+                Invalid.statement(Invalid.SYNTAX, "syntax error in " + Refusal.shortened(sql)), sql, Optional.empty());
+    }
+
+    /** Returns the error for the call of a function that has no signature. */
+    static SQLException missingFunction(String name, String sql) {
+        return explain(
+                Invalid.statement(Invalid.UNDEFINED_FUNCTION, "no such function: " + name), sql, Optional.of(name));
+    }
 
     /**
      * Returns a {@link Refusal} with the error as its cause, or the error with general advice if no construct is known.

@@ -41,6 +41,7 @@ final class ExpressionParser {
     private final ParameterNumbers numbers = new ParameterNumbers();
     final List<Parameter> parameters = new ArrayList<>();
     final List<SortTerm> sortTerms = new ArrayList<>();
+    final List<Expression> rangeKeys = new ArrayList<>();
 
     ExpressionParser(String sql, TokenReader in, Dialect dialect, StatementParser statements) {
         this.sql = sql;
@@ -455,12 +456,17 @@ final class ExpressionParser {
         if (in.accept("PARTITION", "BY")) {
             values.addAll(in.list(this::expression));
         }
-        order().forEach(term -> values.add(term.value()));
+        List<Expression> keys = order().stream().map(Item::value).toList();
+        values.addAll(keys);
+        boolean isRange = in.sees("RANGE");
         if (in.acceptAny("ROWS", "RANGE", "GROUPS")) {
             in.accept("BETWEEN");
             do {
                 if (!in.accept("CURRENT", "ROW") && !in.accept("UNBOUNDED")) {
                     values.add(above(Dialect.NOT));
+                    if (isRange) {
+                        rangeKeys.addAll(keys);
+                    }
                 }
                 in.acceptAny("PRECEDING", "FOLLOWING");
             } while (in.accept("AND"));

@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param nodes all of them, each after its children
  * @param parameters in the order of the text
  * @param reservedNames the names that SQLite takes for keywords unless they are quoted
+ * @param rangeKeys the sort keys of the windows whose RANGE has an offset
  */
 public record SyntaxTree(
         String sql,
@@ -18,7 +19,8 @@ public record SyntaxTree(
         List<Syntax> nodes,
         List<Parameter> parameters,
         List<Span> reservedNames,
-        List<Syntax.SortTerm> sortTerms) {
+        List<Syntax.SortTerm> sortTerms,
+        List<Expression> rangeKeys) {
 
     /** How deeply parentheses, calls and CASE may be nested. A chain such as {@code a OR b OR c} is one level. */
     public static final int MAX_DEPTH = 1_000;
@@ -53,7 +55,8 @@ public record SyntaxTree(
                             root.insideOut(any -> true),
                             parser.expressions.parameters,
                             in.reservedNames,
-                            parser.expressions.sortTerms))
+                            parser.expressions.sortTerms,
+                            parser.expressions.rangeKeys))
                     .filter(tree -> in.isAtEnd());
         } catch (TokenReader.Mismatch e) {
             return Optional.empty();
@@ -63,6 +66,17 @@ public record SyntaxTree(
                     TOO_COMPLEX,
                     e);
         }
+    }
+
+    /** Returns the place of the token at which the grammar of statements ends. It is empty at the end of the text. */
+    public static Span endOfGrammar(String sql, Dialect dialect) throws SQLException {
+        TokenReader in = new TokenReader(sql, dialect);
+        try {
+            new StatementParser(sql, in, dialect).statement();
+        } catch (TokenReader.Mismatch e) {
+            // The reader has stopped at that token.
+        }
+        return in.peek(0).span();
     }
 
     /** Like {@link Syntax#all} of the root, without another walk. */
