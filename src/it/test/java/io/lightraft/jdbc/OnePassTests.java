@@ -33,7 +33,7 @@ public class OnePassTests {
 
     private static final Map<String, AsmVisitorWrapper> COUNTERS = Map.of(
             SYNTAX + "SyntaxTree", Advice.to(NoteResult.class).on(named("parse").and(takesArguments(3))),
-            SYNTAX + "Names", Advice.to(NoteObject.class).on(isConstructor().and(takesArguments(3))),
+            SYNTAX + "Names", Advice.to(NoteObject.class).on(isConstructor().and(takesArguments(4))),
             SYNTAX + "Rewriter", Advice.to(NoteObject.class).on(isConstructor()));
 
     private static final String REPORT =
@@ -57,7 +57,9 @@ public class OnePassTests {
         try (Connection connection = connect(option)) {
             for (String sql : List.of(
                     REPORT,
-                    "UPDATE employee SET pay = pay * 1.1, seen = hired WHERE seen > ?",
+                    "SELECT * FROM department JOIN employee USING (id) JOIN (SELECT 1 AS pay) AS p USING (pay) WHERE hired > ?",
+                    "SELECT id FROM employee WHERE EXISTS (SELECT 1 AS hired FROM department WHERE hired > ?)",
+                    "UPDATE employee SET pay = pay * 1.1, seen = hired WHERE hired > ?",
                     "INSERT INTO employee(hired, pay) SELECT seen, pay / 2 FROM employee WHERE hired = ?")) {
                 assertThat(workFor(connection, sql, "2026-01-01")).as(sql).isEqualTo(new Work(1, 1, 1));
                 assertThat(workFor(connection, sql, "2026-01-02"))

@@ -18,8 +18,7 @@ record Binding(
         CatalogTypes columns,
         Types types,
         BaseColumns bases,
-        TableColumn.Catalog catalog,
-        List<Name> writtenTables) {
+        TableColumn.Catalog catalog) {
 
     /** Returns empty for a text that the grammar doesn't have. */
     static Optional<Binding> of(ParsedSql sql, TableColumn.Catalog catalog, ParameterTypes parameters)
@@ -28,19 +27,7 @@ record Binding(
         if (tree == null) {
             return Optional.empty();
         }
-        Names names = catalog.names(tree);
-        List<Name> tables = names.tables().stream().map(Table::name).toList();
-        Optional<SyntaxTree> qualified = Scopes.spellOut(tree, names, catalog);
-        if (qualified.isPresent()) {
-            tree = qualified.get();
-            names = catalog.names(tree);
-        }
-        for (Optional<String> listed = Stars.spellOut(tree, names);
-                listed.isPresent();
-                listed = Stars.spellOut(tree, names)) {
-            tree = SyntaxTree.parse(listed.get(), Dialect.POSTGRESQL).orElseThrow();
-            names = catalog.names(tree);
-        }
+        Names names = catalog.names(tree, Dialect.POSTGRESQL);
         CatalogTypes columns = new CatalogTypes(catalog);
         return Optional.of(new Binding(
                 tree,
@@ -48,7 +35,11 @@ record Binding(
                 columns,
                 new Types(names, columns, Dialect.POSTGRESQL, parameters),
                 new BaseColumns(names, catalog),
-                catalog,
-                tables));
+                catalog));
+    }
+
+    /** Returns the names of the tables and views that it reads or writes. */
+    List<Name> writtenTables() {
+        return names.tables().stream().map(Table::name).toList();
     }
 }

@@ -32,7 +32,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,20 +44,33 @@ final class Clauses {
 
     private final Binding binding;
     private final SyntaxTree tree;
-    private final List<Syntax> returning;
+    /** The items of RETURNING, by their starts. */
+    private final NavigableMap<Integer, Syntax> returning = new TreeMap<>();
+
     private final Rewriter out;
+
+    /** The table that is changed. */
+    private final Optional<Table> changed;
 
     Clauses(Binding binding, Rewriter out) {
         this.binding = binding;
         this.out = out;
         tree = binding.tree();
-        returning = tree.root() instanceof Query
-                ? List.of()
-                : tree.root().children().stream().filter(Item.class::isInstance).toList();
+        for (Syntax child :
+                tree.root() instanceof Query ? List.<Syntax>of() : tree.root().children()) {
+            if (child instanceof Item) {
+                returning.put(child.span().start(), child);
+            }
+        }
+        changed = tree.root().children().stream()
+                .filter(Table.class::isInstance)
+                .map(Table.class::cast)
+                .findFirst();
     }
 
     /** Respells a node. Call it for each, from the inside out. */
     void respell(Syntax node) throws SQLException {
+        spellOut(node);
         QueryColumns.fixRandomValues(node, out);
         if (node instanceof Select select) {
             labelColumns(select);
@@ -89,6 +105,31 @@ final class Clauses {
         } else if (node instanceof Delete delete) {
             respellTarget(delete.table());
             respellUsing(delete);
+        }
+    }
+
+    /** Makes SQLite find what a name or a star means to PostgreSQL; see {@link Names}. */
+    private void spellOut(Syntax node) throws SQLException {
+        Names names = binding.names();
+        if (node instanceof Table table && names.isHiddenByQuery(table)) {
+            out.replace(
+                    table.name().whole(), "main." + SqlNames.quote(table.name().text()));
+        } else if (node instanceof Reference name
+                && !names.qualifierOf(name).equals(name.name().qualifier())) {
+            out.wrap(name, SqlNames.quote(names.qualifierOf(name)) + ".", "");
+        } else if (node instanceof Item item && item.value() instanceof Star star) {
+            list(star, names.reordered(star));
+        }
+    }
+
+    private void list(Star star, List<Names.Listed> columns) throws SQLException {
+        List<String> list = columns.stream().map(Names.Listed::sql).toList();
+        if (columns.stream().anyMatch(listed -> listed.column().name().isEmpty())
+                || Set.copyOf(list).size() < list.size()) {
+            throw new Refusal(
+                    "* with USING or NATURAL", "List the columns in place of *, as USING changes their order.");
+        } else if (!list.isEmpty()) {
+            out.replace(star, String.join(", ", list));
         }
     }
 
@@ -138,19 +179,16 @@ final class Clauses {
 
     /** SQLite's RETURNING knows only the table that is changed, and not its alias. */
     private void respellReturned(Expression name) throws SQLException {
-        Syntax item = returning.stream()
+        Syntax item = Optional.ofNullable(returning.floorEntry(name.span().start()))
+                .map(Map.Entry::getValue)
                 .filter(part -> part.span().contains(name.span()))
-                .findFirst()
                 .orElse(null);
-        String qualifier = name instanceof Reference column ? column.name().qualifier() : ((Star) name).table();
+        String qualifier =
+                name instanceof Reference column ? binding.names().qualifierOf(column) : ((Star) name).table();
         if (item == null || qualifier.isEmpty()) {
             return;
         }
-        Table target = tree.root().children().stream()
-                .filter(Table.class::isInstance)
-                .map(Table.class::cast)
-                .findFirst()
-                .orElseThrow();
+        Table target = changed.orElseThrow();
         List<Subquery> around = item.all(Subquery.class).stream()
                 .filter(rows -> rows.span().contains(name.span()))
                 .toList();

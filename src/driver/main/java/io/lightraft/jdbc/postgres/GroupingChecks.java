@@ -27,11 +27,12 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
-import java.util.stream.IntStream;
 
 /** Refuses a column that has several values in a group. SQLite would give that of any row. */
 final class GroupingChecks {
@@ -47,7 +48,10 @@ final class GroupingChecks {
     /** The names that USING or NATURAL may have given to two columns. */
     private final Set<String> joinedNames = new HashSet<>();
 
-    private final List<Expression> terms = new ArrayList<>();
+    /** The expressions in GROUP BY, by their {@link #hash}. */
+    private final Map<Integer, List<Expression>> terms = new HashMap<>();
+
+    private final IdentityHashMap<Syntax, Integer> hashes = new IdentityHashMap<>();
     private final Set<Column> grouped = new HashSet<>();
 
     private GroupingChecks(Binding binding, Select select) {
@@ -167,18 +171,8 @@ final class GroupingChecks {
 
     /** Returns the result that a term names by its position or label. */
     private Optional<Names.Column> resultNamed(Expression term) throws SQLException {
-        boolean isPosition = term.isLiteral(Literal.Kind.INTEGER);
-        if (!isPosition
-                && !(term instanceof Reference name && name.name().qualifier().isEmpty())) {
-            return Optional.empty();
-        }
-        List<Names.Column> row = names.columns(select);
-        return IntStream.range(0, row.size())
-                .filter(i -> isPosition
-                        ? ((Literal) term).value().equals(String.valueOf(i + 1))
-                        : ((Reference) term).name().is(row.get(i).name()))
-                .mapToObj(row::get)
-                .findFirst();
+        OptionalInt position = names.positionOf(term, select);
+        return position.isPresent() ? Optional.of(names.columns(select).get(position.getAsInt())) : Optional.empty();
     }
 
     private void addTerm(Expression term, boolean mayNameResult) throws SQLException {
@@ -193,7 +187,7 @@ final class GroupingChecks {
             if (term instanceof Collate collated && collated.value().isPresent()) {
                 addTerm(collated.value().get().bare(), mayNameResult);
             } else {
-                terms.add(term);
+                terms.computeIfAbsent(hash(term), unused -> new ArrayList<>()).add(term);
             }
         } else if (result.get().origins().size() == 1
                 && result.get().origins().get(0) instanceof Names.Selected selected
@@ -285,12 +279,24 @@ final class GroupingChecks {
     }
 
     private boolean isTerm(Expression value) throws SQLException {
-        for (Expression term : terms) {
+        for (Expression term : terms.isEmpty() ? List.<Expression>of() : terms.getOrDefault(hash(value), List.of())) {
             if (isSame(term, value)) {
                 return true;
             }
         }
         return false;
+    }
+
+    /** Is equal for expressions that are {@link #isSame}. */
+    private int hash(Expression value) throws SQLException {
+        for (Syntax node : value.insideOut(inner -> !hashes.containsKey(inner))) {
+            int hash = word(node).hashCode();
+            for (Syntax child : node.children()) {
+                hash = 31 * hash + hashes.getOrDefault(bare(child), 0);
+            }
+            hashes.put(node, hash);
+        }
+        return hashes.getOrDefault(value.bare(), 0);
     }
 
     /** Any two parameters count as the same, because Hibernate repeats an expression with new ones. */

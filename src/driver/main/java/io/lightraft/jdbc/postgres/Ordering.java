@@ -1,7 +1,6 @@
 package io.lightraft.jdbc.postgres;
 
 import io.lightraft.jdbc.syntax.Expression;
-import io.lightraft.jdbc.syntax.Expression.Literal;
 import io.lightraft.jdbc.syntax.Expression.Reference;
 import io.lightraft.jdbc.syntax.Expression.Star;
 import io.lightraft.jdbc.syntax.Name;
@@ -46,6 +45,7 @@ final class Ordering {
     /** The SQL of the result columns, as it was before they got their labels. */
     private final IdentityHashMap<Item, String> values = new IdentityHashMap<>();
 
+    private final IdentityHashMap<Select, List<String>> rows = new IdentityHashMap<>();
     private final Binding binding;
     private final EnumOrder enums;
     private final NotNull notNull;
@@ -137,7 +137,7 @@ final class Ordering {
 
     private Key translate(Item term, Query query) throws SQLException {
         Expression value = term.value();
-        OptionalInt position = positionOf(value, query);
+        OptionalInt position = names.positionOf(value, query);
         Optional<Names.Column> column =
                 position.isPresent() ? Optional.of(names.columns(query).get(position.getAsInt())) : Optional.empty();
         Optional<Select> only = query.arms().size() == 1 && query.arms().get(0) instanceof Select select
@@ -199,37 +199,38 @@ final class Ordering {
         return written + (term.isDescending() ? " NULLS FIRST" : " NULLS LAST");
     }
 
-    /** Returns the position of the column that a term names by its position or label, from 0. */
-    private OptionalInt positionOf(Expression term, Syntax rows) throws SQLException {
-        List<Names.Column> columns = names.columns(rows);
-        return IntStream.range(0, columns.size())
-                .filter(i -> term instanceof Reference name
-                        ? name.name().qualifier().isEmpty()
-                                && name.name().is(columns.get(i).name())
-                        : term instanceof Literal number
-                                && number.kind() == Literal.Kind.INTEGER
-                                && number.value().equals(String.valueOf(i + 1)))
-                .findFirst();
-    }
-
     private String valueOf(Expression term, Select select) throws SQLException {
-        OptionalInt position = positionOf(term, select);
+        OptionalInt position = names.positionOf(term, select);
         if (position.isEmpty()) {
             return out.sql(term);
         }
-        int first = 0;
-        for (Item item : select.items()) {
-            first += item.value() instanceof Star star ? names.expand(star).size() : 1;
-            if (first > position.getAsInt() && item.value() instanceof Star star) {
-                String table = star.table().isEmpty() ? "" : SqlNames.quote(star.table()) + ".";
-                return table
-                        + SqlNames.quote(
-                                names.columns(select).get(position.getAsInt()).name());
-            } else if (first > position.getAsInt()) {
-                return Objects.requireNonNull(values.get(item));
+        return valuesOf(select).get(position.getAsInt());
+    }
+
+    /** Returns the SQL of each result column. */
+    private List<String> valuesOf(Select select) throws SQLException {
+        List<String> row = rows.get(select);
+        if (row == null) {
+            row = new ArrayList<>();
+            for (Item item : select.items()) {
+                row.addAll(
+                        item.value() instanceof Star star
+                                ? valuesOf(star)
+                                : List.of(Objects.requireNonNull(values.get(item))));
             }
+            rows.put(select, row);
         }
-        throw new IllegalStateException("no item has the column " + position);
+        return row;
+    }
+
+    private List<String> valuesOf(Star star) throws SQLException {
+        List<Names.Listed> columns = names.reordered(star);
+        if (columns.isEmpty()) {
+            columns = names.expand(star).stream()
+                    .map(column -> new Names.Listed(star.table(), column))
+                    .toList();
+        }
+        return columns.stream().map(Names.Listed::sql).toList();
     }
 
     /** A result's own labels may be missing or repeated, so a query around it goes by these names. */

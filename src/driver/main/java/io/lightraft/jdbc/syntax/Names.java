@@ -2,6 +2,7 @@ package io.lightraft.jdbc.syntax;
 
 import io.lightraft.jdbc.syntax.Expression.Call;
 import io.lightraft.jdbc.syntax.Expression.Collate;
+import io.lightraft.jdbc.syntax.Expression.Literal;
 import io.lightraft.jdbc.syntax.Expression.Reference;
 import io.lightraft.jdbc.syntax.Expression.Row;
 import io.lightraft.jdbc.syntax.Expression.Star;
@@ -24,19 +25,26 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Tells what the names in one tree mean. As in SQLite, a name is looked for in the tables of its own query, then among
  * that query's aliases, and then further out. A view counts as a table: to look into it, parse its definition, and ask
  * for the {@link #columns} of that.
+ *
+ * <p>With {@link Dialect#POSTGRESQL}, a name means what PostgreSQL finds. SQLite finds that too once the statement spells
+ * it out; see {@link #qualifierOf}, {@link #isHiddenByQuery} and {@link #reordered}. Where PostgreSQL finds nothing,
+ * SQLite's rule stays, as H2 has it too.
  */
 public final class Names {
 
@@ -48,6 +56,21 @@ public final class Names {
 
     /** A column of a table or of a query's result. A UNION or VALUES gives it several origins. */
     public record Column(String name, List<Origin> origins) {}
+
+    /**
+     * A column of a star, as a list would name it.
+     *
+     * @param table "" if its name stands alone
+     */
+    public record Listed(String table, Column column) {
+        String key() {
+            return Name.key(column.name);
+        }
+
+        public String sql() {
+            return (table.isEmpty() ? "" : quote(table) + ".") + quote(column.name);
+        }
+    }
 
     /** Where a column's values come from. */
     public sealed interface Origin {}
@@ -72,7 +95,8 @@ public final class Names {
         final List<Relation> relations = new ArrayList<>();
         final Map<String, NamedQuery> queries = new HashMap<>();
         final Map<String, Item> aliases = new HashMap<>();
-        final List<Expression> grouping = new ArrayList<>();
+        final Set<Span> grouping = new HashSet<>();
+        Optional<From> from = Optional.empty();
 
         Scope(@Nullable Scope outer) {
             this.outer = outer;
@@ -82,31 +106,44 @@ public final class Names {
     private record Visit(Syntax node, Scope scope) {}
 
     private static final String EXCLUDED = "EXCLUDED";
+    private static final Pattern POSITION = Pattern.compile("[1-9]\\d{0,8}");
 
     /** No build of SQLite takes more. Stars that double at each level would otherwise fill the heap. */
     private static final int MAX_COLUMNS = 32_767;
 
     private final Syntax root;
+    private final Dialect dialect;
     private final Nesting nesting = new Nesting();
     private final Tables catalog;
     private final Deque<Visit> waiting = new ArrayDeque<>();
     private final IdentityHashMap<Syntax, Scope> scopes = new IdentityHashMap<>();
     private final IdentityHashMap<Table, NamedQuery> namedQueries = new IdentityHashMap<>();
     private final List<Table> tables = new ArrayList<>();
+    private final Set<String> queryKeys = new HashSet<>();
+    private final Set<String> aliasKeys = new HashSet<>();
 
     /** The terms of ORDER BY that are only a name. For them an alias comes before a column. */
     private final IdentityHashMap<Reference, Item> orderedBy = new IdentityHashMap<>();
 
     private final IdentityHashMap<Syntax, List<Column>> columns = new IdentityHashMap<>();
-    private final IdentityHashMap<Syntax, Map<String, Column>> columnsByName = new IdentityHashMap<>();
+    private final IdentityHashMap<Syntax, Map<String, Integer>> positions = new IdentityHashMap<>();
 
     public Names(SyntaxTree tree, Tables catalog) {
-        this(tree, catalog, Optional.empty());
+        this(tree, catalog, Dialect.SQLITE);
+    }
+
+    public Names(SyntaxTree tree, Tables catalog, Dialect dialect) {
+        this(tree, catalog, dialect, Optional.empty());
     }
 
     /** @param owner the table whose columns a {@link Syntax.Definition} may use */
     public Names(SyntaxTree tree, Tables catalog, Optional<String> owner) {
+        this(tree, catalog, Dialect.SQLITE, owner);
+    }
+
+    private Names(SyntaxTree tree, Tables catalog, Dialect dialect, Optional<String> owner) {
         this.catalog = catalog;
+        this.dialect = dialect;
         root = tree.root();
         Scope outermost = new Scope(null);
         owner.ifPresent(name -> {
@@ -159,6 +196,7 @@ public final class Names {
         }
         Scope scope = new Scope(outer);
         with.forEach(query -> scope.queries.put(query.name().key(), query));
+        queryKeys.addAll(scope.queries.keySet());
         visit(with, scope);
         return scope;
     }
@@ -173,9 +211,11 @@ public final class Names {
                 for (Item item : select.items()) {
                     item.alias().ifPresent(alias -> scope.aliases.putIfAbsent(alias.key(), item));
                 }
-                scope.grouping.addAll(select.grouping());
+                aliasKeys.addAll(scope.aliases.keySet());
+                select.grouping().forEach(term -> scope.grouping.add(term.span()));
                 Scope withoutAliases = new Scope(outer);
                 withoutAliases.relations.addAll(scope.relations);
+                withoutAliases.from = select.from();
                 visit(select.items(), withoutAliases);
                 visit(Children.of(select.distinctKeys(), select.where(), select.grouping()), scope);
                 select.distinctKeys().forEach(key -> preferAlias(key, scope));
@@ -245,10 +285,12 @@ public final class Names {
             NamedQuery query = scope.queries.get(key);
             if (query != null) {
                 namedQueries.put(table, query);
-                return;
+                break;
             }
         }
-        tables.add(table);
+        if (!namedQueries.containsKey(table) || isAheadOfItsQuery(table)) {
+            tables.add(table);
+        }
     }
 
     /** Returns each mention of a table or view that is read or written. The names that WITH defines are none. */
@@ -259,7 +301,7 @@ public final class Names {
     /** Returns the column that a name means. Empty for a rowid, a function's column, and a mistake. */
     public Optional<Column> resolve(Reference reference) throws SQLException {
         String key = reference.name().key();
-        String table = Name.key(reference.name().qualifier());
+        String table = Name.key(qualifierOf(reference));
         Item alias = orderedBy.get(reference);
         for (Scope scope = scopes.get(reference); alias == null && scope != null; scope = scope.outer) {
             for (Relation relation : scope.relations) {
@@ -287,7 +329,7 @@ public final class Names {
 
     private List<Syntax> sourcesOf(Reference reference) throws SQLException {
         String key = reference.name().key();
-        String table = Name.key(reference.name().qualifier());
+        String table = Name.key(qualifierOf(reference));
         List<Syntax> sources = new ArrayList<>();
         for (Scope scope = scopes.get(reference); scope != null; scope = scope.outer) {
             for (Relation relation : scope.relations) {
@@ -339,49 +381,95 @@ public final class Names {
                                 && selected.value.span().equals(item.value().span()));
     }
 
-    /** Whether a name means a query of WITH that isn't defined yet, although the clause doesn't say RECURSIVE. */
-    public boolean isAheadOfItsQuery(Table table) {
+    /** Whether a name means a table, although SQLite would take it for a query of WITH unless it is in {@code main}. */
+    public boolean isHiddenByQuery(Table table) throws SQLException {
+        Name name = table.name();
+        boolean mayBeHidden = name.qualifier().isEmpty()
+                ? isAheadOfItsQuery(table)
+                : queryKeys.contains(name.key()) && !name.qualifier().matches("(?i)temp|pg_temp");
+        return mayBeHidden && !catalog.columns(name.text()).isEmpty();
+    }
+
+    /** Without RECURSIVE, PostgreSQL lets a query of WITH see neither itself nor the later ones. */
+    private boolean isAheadOfItsQuery(Table table) {
         NamedQuery query = namedQueries.get(table);
-        return query != null
+        return dialect == Dialect.POSTGRESQL
+                && query != null
                 && !query.isRecursive()
                 && table.span().start() < query.span().end();
     }
 
     /**
-     * Returns the outer table whose column an alias hides from a name. PostgreSQL would take that column, unless the name
-     * is a whole term of GROUP BY or ORDER BY.
+     * Returns the table that is written before a name, or else the outer one whose column an alias hides, or "".
+     * PostgreSQL takes that column, unless the name is a whole term of GROUP BY or ORDER BY.
      */
-    public Optional<String> ownerBehindAlias(Reference reference) throws SQLException {
-        if (!reference.name().qualifier().isEmpty() || orderedBy.containsKey(reference)) {
-            return Optional.empty();
-        }
+    public String qualifierOf(Reference reference) throws SQLException {
+        String written = reference.name().qualifier();
         String key = reference.name().key();
+        if (dialect == Dialect.SQLITE
+                || !written.isEmpty()
+                || !aliasKeys.contains(key)
+                || orderedBy.containsKey(reference)) {
+            return written;
+        }
         boolean isHidden = false;
         for (Scope scope = scopes.get(reference); scope != null; scope = scope.outer) {
             for (Relation relation : scope.relations) {
                 if (!relation.alias.equals(EXCLUDED) && find(relation.source, key) != null) {
-                    return isHidden && !relation.alias.isEmpty() ? Optional.of(relation.alias) : Optional.empty();
+                    return isHidden ? relation.alias : "";
                 }
             }
-            isHidden |= scope.aliases.containsKey(key) && !scope.grouping.contains(reference);
+            isHidden |= scope.aliases.containsKey(key) && !scope.grouping.contains(reference.span());
         }
-        return Optional.empty();
+        return "";
     }
 
     private @Nullable Column find(Syntax source, String key) throws SQLException {
-        Map<String, Column> byName = columnsByName.get(source);
+        Integer position = positionsIn(source).get(key);
+        return position == null ? null : columns(source).get(position);
+    }
+
+    /** Returns the position of the first column with each name. */
+    private Map<String, Integer> positionsIn(Syntax rows) throws SQLException {
+        Map<String, Integer> byName = positions.get(rows);
         if (byName == null) {
             byName = new HashMap<>();
-            for (Column column : columns(source)) {
-                byName.putIfAbsent(Name.key(column.name), column);
+            List<Column> row = columns(rows);
+            for (int i = 0; i < row.size(); i++) {
+                byName.putIfAbsent(Name.key(row.get(i).name), i);
             }
-            columnsByName.put(source, byName);
+            positions.put(rows, byName);
         }
-        return byName.get(key);
+        return byName;
+    }
+
+    /** Returns the position, from 0, of the result that a term of ORDER BY or GROUP BY names by its number or label. */
+    public OptionalInt positionOf(Expression term, Syntax rows) throws SQLException {
+        int position = -1;
+        if (term instanceof Reference name && name.name().qualifier().isEmpty()) {
+            position = positionsIn(rows).getOrDefault(name.name().key(), -1);
+        } else if (term instanceof Literal number
+                && number.kind() == Literal.Kind.INTEGER
+                && POSITION.matcher(number.value()).matches()) {
+            position = Integer.parseInt(number.value()) - 1;
+        }
+        return position >= 0 && position < columns(rows).size() ? OptionalInt.of(position) : OptionalInt.empty();
+    }
+
+    /** Returns the columns of a star if SQLite would give them in another order, and otherwise none. */
+    public List<Listed> reordered(Star star) throws SQLException {
+        Scope scope = scopes.get(star);
+        return dialect == Dialect.POSTGRESQL && star.table().isEmpty() && scope != null && scope.from.isPresent()
+                ? JoinedColumns.reordered(scope.from.get(), this)
+                : List.of();
     }
 
     /** Returns the columns that a star stands for. */
     public List<Column> expand(Star star) throws SQLException {
+        List<Listed> reordered = reordered(star);
+        if (!reordered.isEmpty()) {
+            return reordered.stream().map(Listed::column).toList();
+        }
         Scope scope = scopes.get(star);
         List<Column> all = new ArrayList<>();
         for (Relation relation : scope == null ? List.<Relation>of() : scope.relations) {
@@ -466,7 +554,7 @@ public final class Names {
 
     private void addColumns(Table table, List<Column> found) throws SQLException {
         NamedQuery named = namedQueries.get(table);
-        if (named != null) {
+        if (named != null && !isHiddenByQuery(table)) {
             found.addAll(renamed(columns(named.query()), named.columns()));
             return;
         }

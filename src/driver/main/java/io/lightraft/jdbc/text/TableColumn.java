@@ -42,11 +42,16 @@ public record TableColumn(
             return List.of();
         }
 
-        /** Resolves the names of a tree in these tables. */
+        /** Resolves the names of a tree in these tables, as SQLite does. */
         default Names names(SyntaxTree tree) {
+            return names(tree, Dialect.SQLITE);
+        }
+
+        default Names names(SyntaxTree tree, Dialect dialect) {
             return new Names(
                     tree,
-                    table -> columns(table).stream().map(TableColumn::name).toList());
+                    table -> columns(table).stream().map(TableColumn::name).toList(),
+                    dialect);
         }
 
         /** Returns the tree of a view's definition. Empty for a table. */
