@@ -26,8 +26,7 @@ final class LightraftDatabase extends SQLiteDatabase {
 
     private final String schemaBefore;
 
-    /** Empty with SQLite's SQL and serializable transactions, where a Java migration may write on a second connection. */
-    private final Optional<MigrationLock> lock;
+    private final MigrationLock lock;
 
     LightraftDatabase(
             Configuration configuration, JdbcConnectionFactory connections, StatementInterceptor interceptor) {
@@ -37,10 +36,7 @@ final class LightraftDatabase extends SQLiteDatabase {
             variables = connection.isWrapperFor(Compatibility.class)
                     ? Optional.of(connection.unwrap(Compatibility.class).variables)
                     : Optional.empty();
-            lock = variables.isPresent()
-                            || connection.getTransactionIsolation() == Connection.TRANSACTION_READ_COMMITTED
-                    ? Optional.of(new MigrationLock(connection, configuration))
-                    : Optional.empty();
+            lock = new MigrationLock(connection, configuration);
         } catch (SQLException e) {
             throw new FlywayException("Could not read the settings of the Lightraft connection", e);
         }
@@ -62,13 +58,13 @@ final class LightraftDatabase extends SQLiteDatabase {
     @Override
     public void ensureSupported(Configuration settings) {
         super.ensureSupported(settings);
-        lock.ifPresent(MigrationLock::dropWithoutHistory);
+        lock.dropWithoutHistory();
     }
 
     /** Flyway's connection and table for SQLite can't be extended, so the lock goes around the work that asks them for one. */
     @Override
     public DatabaseType getDatabaseType() {
-        return new LightraftDatabaseType(lock);
+        return new LightraftDatabaseType(Optional.of(lock));
     }
 
     /** A virtual table takes its shadow tables with it. Flyway would list those, and then miss them. */
