@@ -1,6 +1,8 @@
 package shop;
 
 import com.github.kagkarlsson.scheduler.task.helper.Tasks;
+import jakarta.persistence.Entity;
+import jakarta.persistence.GeneratedValue;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -11,7 +13,10 @@ import java.util.concurrent.Callable;
 import javax.sql.DataSource;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.provider.jdbctemplate.JdbcTemplateLockProvider;
+import org.awaitility.Awaitility;
 import org.flowable.engine.ProcessEngineConfiguration;
+import org.hibernate.envers.AuditReaderFactory;
+import org.hibernate.envers.Audited;
 import org.quartz.JobBuilder;
 import org.quartz.JobExecutionContext;
 import org.quartz.TriggerBuilder;
@@ -55,6 +60,16 @@ public class Jobs {
 
     public record Done(@Id Long id, String library, List<String> tags, OffsetDateTime at, LocalDate day) {}
 
+    @Audited
+    @Entity(name = "contract")
+    public static class Contract {
+        @jakarta.persistence.Id
+        @GeneratedValue
+        Long id;
+
+        String state = "new";
+    }
+
     @Component
     public static class Shipping {
         @ApplicationModuleListener
@@ -82,6 +97,7 @@ public class Jobs {
             quartz();
             flowable();
             springData();
+            envers();
             System.out.println(db.queryForList("SELECT library FROM done ORDER BY id", String.class));
             status = 0;
         } catch (Throwable e) {
@@ -94,13 +110,11 @@ public class Jobs {
         db.update("INSERT INTO done(library) VALUES (?)", library);
     }
 
-    private static void await(String what, Callable<Boolean> condition) throws Exception {
-        for (Instant end = Instant.now().plusSeconds(90); !condition.call(); Thread.sleep(50)) {
-            check(what, Instant.now().isBefore(end));
-        }
+    private static void await(String what, Callable<Boolean> condition) {
+        Awaitility.await(what).atMost(Duration.ofSeconds(90)).until(condition);
     }
 
-    private static void awaitEmpty(String rows) throws Exception {
+    private static void awaitEmpty(String rows) {
         await(rows, () -> db.queryForObject("SELECT count(*) = 0 FROM " + rows, Boolean.class));
     }
 
@@ -192,5 +206,21 @@ public class Jobs {
         Done second = new Done(first.id(), "Spring Data", List.of("a", "b c"), at, LocalDate.of(2026, 7, 1));
         data.upsert(second);
         check("the saved row", data.findById(first.id(), Done.class).equals(second));
+    }
+
+    private static void envers() {
+        var configuration = new org.hibernate.cfg.Configuration()
+                .addAnnotatedClass(Contract.class)
+                .setProperty("hibernate.hbm2ddl.auto", "validate");
+        configuration.getProperties().put("jakarta.persistence.nonJtaDataSource", beans.getBean(DataSource.class));
+        try (var contracts = configuration.buildSessionFactory()) {
+            Contract contract = new Contract();
+            contracts.inTransaction(session -> session.persist(contract));
+            contracts.inTransaction(session -> session.find(Contract.class, contract.id).state = "signed");
+            var revisions = contracts.fromTransaction(
+                    session -> AuditReaderFactory.get(session).getRevisions(Contract.class, contract.id));
+            check("the revisions", revisions.equals(List.of(1, 2)));
+        }
+        done("Envers");
     }
 }

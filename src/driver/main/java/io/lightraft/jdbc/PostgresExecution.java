@@ -3,6 +3,7 @@ package io.lightraft.jdbc;
 import io.lightraft.jdbc.GeneratedKeys.Executed;
 import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.hrana.Deadline;
+import io.lightraft.jdbc.keys.CachedDraws;
 import io.lightraft.jdbc.postgres.Compatibility;
 import io.lightraft.jdbc.postgres.SessionVariables;
 import io.lightraft.jdbc.postgres.TransactionCommand;
@@ -61,7 +62,8 @@ final class PostgresExecution implements Runner {
         applySettings(1);
         return switch (compatibility.handling(sql)) {
             case SENT -> noted(sqlite.runOne(rewritten(statement), rows));
-            case USES_SEQUENCES -> noted(drawAndSend(rewritten(statement)));
+            case USES_SEQUENCES ->
+                noted(drawAndSend(rewritten(statement), sql.text().endsWith(CachedDraws.MARK)));
             case INTERPRETED -> interpret(statement);
             case SETTING -> set(statement);
             case IGNORED -> new Executed(sql, false, NOTHING);
@@ -202,9 +204,12 @@ final class PostgresExecution implements Runner {
         }
     }
 
-    private Executed drawAndSend(BoundStatement statement) throws SQLException {
+    private Executed drawAndSend(BoundStatement statement, boolean isCached) throws SQLException {
         List<Executed> executed = new ArrayList<>();
         AllOrNothing.run(session, call, () -> executed.add(sqlite.runOne(drawn(statement), Rows.ALL)));
+        if (isCached && !steps.isAutoCommitting() && compatibility.hasDrawnUncommitted()) {
+            CachedDraws.drewUncommitted();
+        }
         return executed.get(0);
     }
 

@@ -32,6 +32,10 @@ class OlderFrameworksIT {
                     java.math.BigDecimal fee = new java.math.BigDecimal("0.695");
                 }
 
+                @Entity(name = "Note") static class Note {
+                    @Id @GeneratedValue Long id;
+                }
+
                 public static class OwnDialect extends io.lightraft.jdbc.hibernate.LightraftDialect {
                     public OwnDialect(org.hibernate.engine.jdbc.dialect.spi.DialectResolutionInfo info) { super(info); }
 
@@ -54,6 +58,19 @@ class OlderFrameworksIT {
                         db.inTransaction(s -> System.out.println(s.createQuery(
                                 "select t + 1 month from Visit where hour(t) = 23 and t < current_timestamp + 100 year"
                                         + " and cast(token as String) like '%0002'", Object.class).getSingleResult()));
+                    }
+                    for (String options : new String[] {"", "?compatibility=postgresql-15"}) {
+                        try (var db = new org.hibernate.cfg.Configuration().addAnnotatedClass(Note.class)
+                                .setProperty("hibernate.connection.url", url[0] + options)
+                                .setProperty("hibernate.hbm2ddl.auto", "update").buildSessionFactory()) {
+                            db.inTransaction(s -> {
+                                if (!options.isEmpty()) {
+                                    s.createNativeMutationQuery("create table scratch(n int)").executeUpdate();
+                                }
+                                s.persist(new Note());
+                                s.persist(new Note());
+                            });
+                        }
                     }
                     try (var db = new org.hibernate.cfg.Configuration().addAnnotatedClass(Visit.class)
                             .setProperty("hibernate.connection.url", url[0] + "?isolation=read-committed&types=declared")

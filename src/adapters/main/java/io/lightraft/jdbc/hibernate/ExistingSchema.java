@@ -20,11 +20,14 @@ final class ExistingSchema {
     /** The type that the command {@code import} gives to array columns. */
     private static final String JSON_ARRAY_TYPE = "JSON ARRAY TEXT";
 
+    private static final String REVISIONS = "revinfo";
+
     /** The names of the tables as they are stored, by their names in lower case. */
     private final Map<String, String> tableNames = new HashMap<>();
 
     private final boolean wasRead;
     private boolean hasJsonArrays;
+    private boolean hasRevisionsWithoutIdentity;
 
     /** @param metadata null if Hibernate may not connect while it starts */
     ExistingSchema(@Nullable DatabaseMetaData metadata) {
@@ -37,6 +40,8 @@ final class ExistingSchema {
             while (row.next()) {
                 tableNames.put(lowerAscii(row.getString(1)), row.getString(1));
                 hasJsonArrays |= hasJsonArray(row.getString(2));
+                hasRevisionsWithoutIdentity |=
+                        row.getString(1).equalsIgnoreCase(REVISIONS) && !generatesKeys(row.getString(2));
             }
         } catch (SQLException e) {
             throw new JDBCException("Could not read the tables of the Lightraft database", e);
@@ -47,6 +52,16 @@ final class ExistingSchema {
         CreateTable table = definition.contains(JSON_ARRAY_TYPE) ? CreateTable.parse(definition) : null;
         return table != null
                 && table.columns().stream().anyMatch(column -> column.type().equals(JSON_ARRAY_TYPE));
+    }
+
+    private static boolean generatesKeys(String definition) {
+        CreateTable table = CreateTable.parse(definition);
+        return table == null || table.primaryKey().stream().anyMatch(table::isRowid);
+    }
+
+    /** Whether Envers' table has a key that it must draw from a sequence, as in a migration for PostgreSQL. */
+    boolean hasRevisionsWithoutIdentity() {
+        return hasRevisionsWithoutIdentity;
     }
 
     /** Returns this schema, or reads it now if the dialect was created without a connection. */

@@ -18,6 +18,7 @@ import org.hibernate.dialect.identity.IdentityColumnSupport;
 import org.hibernate.dialect.identity.IdentityColumnSupportImpl;
 import org.hibernate.dialect.pagination.LimitHandler;
 import org.hibernate.dialect.pagination.LimitOffsetLimitHandler;
+import org.hibernate.dialect.sequence.SequenceSupport;
 import org.hibernate.dialect.temptable.TemporaryTableExporter;
 import org.hibernate.dialect.temptable.TemporaryTableKind;
 import org.hibernate.dialect.unique.UniqueDelegate;
@@ -44,6 +45,7 @@ import org.hibernate.sql.ast.SqlAstTranslatorFactory;
 import org.hibernate.sql.ast.spi.StandardSqlAstTranslatorFactory;
 import org.hibernate.sql.ast.tree.Statement;
 import org.hibernate.sql.exec.spi.JdbcOperation;
+import org.hibernate.tool.schema.extract.spi.SequenceInformationExtractor;
 import org.hibernate.tool.schema.spi.Exporter;
 import org.hibernate.tool.schema.spi.SchemaManagementTool;
 import org.hibernate.type.SqlTypes;
@@ -416,7 +418,27 @@ public class LightraftDialect extends LockingDialect {
         return traits.mode().isPostgresql() ? NullOrdering.GREATEST : NullOrdering.SMALLEST;
     }
 
-    /** Hibernate takes a sequence for a table, and must find it when it validates or updates a schema. */
+    @Override
+    public SequenceSupport getSequenceSupport() {
+        return traits.isPostgresql() ? DialectSequences.INSTANCE : super.getSequenceSupport();
+    }
+
+    @Override
+    public SequenceInformationExtractor getSequenceInformationExtractor() {
+        return traits.isPostgresql() ? DialectSequences.INSTANCE : super.getSequenceInformationExtractor();
+    }
+
+    /**
+     * Envers asks for this. PostgreSQL's dialect always says "sequence", but a table that has generated its own keys so far is
+     * ahead of its sequence.
+     */
+    @Override
+    @SuppressWarnings({"deprecation", "removal"}) // its successor is not in Hibernate 6
+    public String getNativeIdentifierGeneratorStrategy() {
+        return traits.isPostgresql() && existing.hasRevisionsWithoutIdentity() ? "sequence" : "identity";
+    }
+
+    /** A generator with {@code force_table_use} takes a sequence for a table, and must find it in the schema. */
     @Override
     public void augmentPhysicalTableTypes(List<String> types) {
         if (traits.mode().isPostgresql()) {

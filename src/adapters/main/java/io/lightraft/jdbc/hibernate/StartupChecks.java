@@ -71,6 +71,22 @@ final class StartupChecks implements SessionFactoryObserver {
             sessionFactoryClosed(factory);
             throw new MappingException(e.getMessage(), e);
         }
+        if (!dropsTables()) {
+            completeSequences();
+        }
+    }
+
+    private void completeSequences() {
+        try (StartupConnection database = new StartupConnection(factory)) {
+            DialectSequences.addIncrements(metadata, database);
+        } catch (SQLException e) {
+            sessionFactoryClosed(factory);
+            throw new JDBCException("Could not give the mappings' increments to the database's sequences", e);
+        }
+    }
+
+    private boolean dropsTables() {
+        return action == Action.CREATE || action == Action.CREATE_DROP;
     }
 
     private void claimTableNames() throws SQLException {
@@ -102,12 +118,11 @@ final class StartupChecks implements SessionFactoryObserver {
     }
 
     private void chooseUuidForm() {
-        boolean dropsTables = action == Action.CREATE || action == Action.CREATE_DROP;
         UuidFormFinder finder = new UuidFormFinder();
         try (StartupConnection database = new StartupConnection(factory)) {
             for (Table table : tables) {
                 for (Column column : uuidColumns(table)) {
-                    boolean exists = !dropsTables && finder.addExisting(database, table.getName(), column.getName());
+                    boolean exists = !dropsTables() && finder.addExisting(database, table.getName(), column.getName());
                     String ownType = column.getSqlType(); // from a columnDefinition
                     if (!exists && ownType != null) {
                         finder.addPlanned(table.getName(), column.getName(), ownType);
@@ -138,6 +153,7 @@ final class StartupChecks implements SessionFactoryObserver {
     /** Hibernate only logs a failure of {@code ddl-auto}, and the application would start without the table. */
     @Override
     public void sessionFactoryCreated(SessionFactory created) {
+        IdBlocks.guard(factory);
         boolean toleratesErrors =
                 "false".equalsIgnoreCase(String.valueOf(settings.get(SchemaToolingSettings.HBM2DDL_HALT_ON_ERROR)));
         // A filter or a script may leave out tables on purpose.

@@ -4,13 +4,14 @@ import io.lightraft.jdbc.keys.ConnectionQuery;
 import io.lightraft.jdbc.keys.TableKeys;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import org.hibernate.engine.jdbc.connections.spi.JdbcConnectionAccess;
 import org.hibernate.engine.jdbc.spi.JdbcServices;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.jspecify.annotations.Nullable;
 
-/** Runs queries while Hibernate starts. It connects for the first one, as some applications start without a database. */
+/** Runs statements while Hibernate starts. It connects for the first one, as some applications start without a database. */
 final class StartupConnection implements TableKeys.Query, AutoCloseable {
 
     private final JdbcConnectionAccess connections;
@@ -23,10 +24,24 @@ final class StartupConnection implements TableKeys.Query, AutoCloseable {
 
     @Override
     public List<@Nullable Object[]> run(String sql, Object... values) throws SQLException {
+        return new ConnectionQuery(connection()).run(sql, values);
+    }
+
+    /** Runs a change, and commits it also if the pool has turned auto-commit off. */
+    void commit(String sql) throws SQLException {
+        try (Statement statement = connection().createStatement()) {
+            statement.execute(sql);
+        }
+        if (!connection().getAutoCommit()) {
+            connection().commit();
+        }
+    }
+
+    private Connection connection() throws SQLException {
         if (connection == null) {
             connection = connections.obtainConnection();
         }
-        return new ConnectionQuery(connection).run(sql, values);
+        return connection;
     }
 
     @Override

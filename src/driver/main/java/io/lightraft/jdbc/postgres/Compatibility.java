@@ -311,6 +311,11 @@ public final class Compatibility {
         return tree.isEmpty() ? sql.text() : new SequenceCalls(tree.get(), values, sequenceUse, session).draw();
     }
 
+    /** Whether a rollback would undo the last call of {@link #drawValues}. */
+    public boolean hasDrawnUncommitted() {
+        return sequenceUse.isLastCallUncommitted();
+    }
+
     /**
      * Notes that a statement has changed rows, as an INSERT may have drawn from a sequence, and an UPDATE locked one.
      *

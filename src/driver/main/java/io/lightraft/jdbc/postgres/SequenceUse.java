@@ -34,6 +34,9 @@ final class SequenceUse {
 
     private final AtomicLong events = new AtomicLong();
 
+    /** Whether the last call ran within its transaction, whose rollback undoes it. */
+    private volatile boolean isLastCallUncommitted;
+
     final UncommittedKeys keys = new UncommittedKeys();
 
     void inserted(String table, OptionalLong rowid) {
@@ -61,6 +64,7 @@ final class SequenceUse {
             case "NEXTVAL" -> drawOutside(name, uses, session);
             default -> OptionalLong.empty();
         };
+        isLastCallUncommitted = withoutLock.isEmpty();
         long value;
         if (withoutLock.isPresent()) {
             value = withoutLock.getAsLong();
@@ -72,6 +76,10 @@ final class SequenceUse {
             lastCalls.put(SqlNames.upper(name), new Event(events.incrementAndGet(), OptionalLong.of(value)));
         }
         return value;
+    }
+
+    boolean isLastCallUncommitted() {
+        return isLastCallUncommitted;
     }
 
     /** Runs {@code nextval} a number of times. */

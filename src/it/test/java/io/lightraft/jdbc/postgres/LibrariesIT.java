@@ -27,6 +27,8 @@ class LibrariesIT {
             "org.springframework.boot:spring-boot-starter-jackson:",
             "org.springframework.boot:spring-boot-starter-quartz:",
             "org.flywaydb:flyway-database-postgresql:",
+            "org.awaitility:awaitility:",
+            "org.hibernate.orm:hibernate-envers:",
             "org.postgresql:postgresql:",
             "org.springframework.modulith:spring-modulith-starter-jdbc:2.1.1",
             "com.github.kagkarlsson:db-scheduler:16.12.0",
@@ -71,7 +73,8 @@ class LibrariesIT {
                     "shop.Jobs",
                     "--spring.datasource.url=" + node.url + "?compatibility=postgresql-15");
 
-            assertThat(output).endsWith("[Batch, Modulith, db-scheduler, ShedLock, Quartz, Flowable, Spring Data]");
+            assertThat(output)
+                    .endsWith("[Batch, Modulith, db-scheduler, ShedLock, Quartz, Flowable, Spring Data, Envers]");
         }
     }
 }

@@ -20,3 +20,14 @@ CREATE TABLE scheduled_tasks(
   version bigint NOT NULL,
   priority smallint,
   PRIMARY KEY (task_name, task_instance));
+
+CREATE SEQUENCE contract_seq START WITH 1 INCREMENT BY 50;
+CREATE SEQUENCE revinfo_seq START WITH 1 INCREMENT BY 50;
+CREATE TABLE contract(id bigint PRIMARY KEY, state varchar(255));
+CREATE TABLE revinfo(rev integer NOT NULL, revtstmp bigint, PRIMARY KEY (rev));
+CREATE TABLE contract_aud(
+  id bigint NOT NULL,
+  rev integer NOT NULL REFERENCES revinfo,
+  revtype smallint,
+  state varchar(255),
+  PRIMARY KEY (rev, id));
