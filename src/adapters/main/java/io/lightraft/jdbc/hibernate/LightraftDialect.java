@@ -173,6 +173,9 @@ public class LightraftDialect extends LockingDialect {
     public void initializeFunctionRegistry(FunctionContributions contributions) {
         super.initializeFunctionRegistry(contributions);
         SqliteFunctions.register(contributions);
+        if (!Version.getVersionString().startsWith("6.")) {
+            HqlJsonFunctions.register(contributions);
+        }
         DateTimeTypes.bindOffsetTimesLikeAttributes(
                 contributions.getTypeConfiguration(), contributions.getServiceRegistry());
     }
