@@ -9,8 +9,6 @@ import org.springframework.core.env.PropertyResolver;
 public final class SqliteDefaults {
 
     private static final Map<String, Object> PROPERTIES = Map.of(
-            "spring.jooq.sql-dialect", "SQLITE",
-            "pagehelper.helper-dialect", "sqlite",
             // For applications that name the community dialect. Its ddl-auto would put an id without a type after an
             // integer column, and no row would get an id.
             "spring.jpa.properties.hibernate.column_ordering_strategy", "legacy",
@@ -30,6 +28,9 @@ public final class SqliteDefaults {
     /** Returns the default values for an application, by property name. Its own settings take precedence. */
     public static Map<String, Object> of(PropertyResolver application, CompatibilityMode mode) {
         Map<String, Object> defaults = new HashMap<>(PROPERTIES);
+        // Neither library knows the URL. jOOQ's dialect for SQLite leaves out FOR UPDATE, which row locks need.
+        defaults.put("spring.jooq.sql-dialect", mode.isPostgresql() ? "POSTGRES" : "SQLITE");
+        defaults.put("pagehelper.helper-dialect", mode.isPostgresql() ? "postgresql" : "sqlite");
         if (!mode.isPostgresql()) {
             defaults.putAll(SCRIPTS);
         }
