@@ -10,6 +10,6 @@ public final class Boot3Defaults implements EnvironmentPostProcessor {
 
     @Override
     public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
-        Defaults.addTo(environment, application);
+        LateUrls.addDefaults(environment, application);
     }
 }

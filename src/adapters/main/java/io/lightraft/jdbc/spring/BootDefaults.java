@@ -9,6 +9,6 @@ public final class BootDefaults implements EnvironmentPostProcessor {
 
     @Override
     public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
-        Defaults.addTo(environment, application);
+        LateUrls.addDefaults(environment, application);
     }
 }

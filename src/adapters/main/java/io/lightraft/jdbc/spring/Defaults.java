@@ -1,5 +1,6 @@
 package io.lightraft.jdbc.spring;
 
+import io.lightraft.jdbc.Driver;
 import io.lightraft.jdbc.value.CompatibilityMode;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -7,7 +8,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.springframework.boot.SpringApplication;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.core.env.AbstractEnvironment;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.MapPropertySource;
@@ -15,36 +17,72 @@ import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.PropertySource;
 
 /**
- * The defaults for a data source with Lightraft's URL: the driver, and {@link SqliteDefaults}. The application's own settings
- * take precedence.
+ * The properties for the data sources that have Lightraft's URL.
+ *
+ * @param defaults the driver, and {@link SqliteDefaults}. The application's own settings take precedence
+ * @param overrides see {@link Leftovers}
+ * @param warnings for the log
  */
-final class Defaults {
+record Defaults(Map<String, Object> defaults, Map<String, Object> overrides, Set<String> warnings) {
 
-    private static final String URL = ".url";
-    private static final String MAIN = "spring.datasource";
+    static final String MAIN = "spring.datasource";
+    static final String URL = ".url";
+    static final String URL_PREFIX = "jdbc:lightraft:";
+
+    private static final String DRIVER = ".driver-class-name";
+    private static final String DEFAULTS_SOURCE = "lightraft-jdbc";
+    private static final String OVERRIDES_SOURCE = "lightraft-jdbc-overrides";
 
     private static final Pattern COMPATIBILITY = Pattern.compile("(?i)[?&]compatibility=([^&]*)");
 
-    private Defaults() {}
-
-    static void addTo(ConfigurableEnvironment environment, SpringApplication application) {
-        Map<String, Object> drivers = new HashMap<>();
+    /** @param fromBeans URLs that take precedence over the environment's, by the names of their properties */
+    static Defaults of(ConfigurableEnvironment whole, Map<String, Object> fromBeans) {
+        ConfigurableEnvironment environment = withoutOurSources(whole, fromBeans);
+        Defaults found = new Defaults(new HashMap<>(), new HashMap<>(), new HashSet<>());
         for (String prefix : dataSources(environment)) {
-            if (url(environment, prefix + URL).startsWith("jdbc:lightraft:")) {
-                drivers.put(prefix + ".driver-class-name", "io.lightraft.jdbc.Driver");
-                Leftovers.replaceDriver(environment, prefix, application);
+            if (url(environment, prefix + URL).startsWith(URL_PREFIX)) {
+                found.defaults.put(prefix + DRIVER, Driver.class.getName());
+                Leftovers.otherDrivers(environment, prefix).forEach(found::replaceDriver);
             }
         }
-        MutablePropertySources sources = environment.getPropertySources();
-        sources.addLast(new MapPropertySource("lightraft-jdbc", drivers));
-        if (drivers.containsKey(MAIN + ".driver-class-name")) {
-            sources.addLast(new MapPropertySource(
-                    "lightraft-sqlite", SqliteDefaults.of(environment, compatibility(environment, MAIN))));
+        if (found.defaults.containsKey(MAIN + DRIVER)) {
+            found.defaults.putAll(SqliteDefaults.of(environment, compatibility(environment, MAIN)));
         }
         String ofFlyway = url(environment, "spring.flyway" + URL).isEmpty() ? MAIN : "spring.flyway";
-        if (drivers.containsKey(ofFlyway + ".driver-class-name")
+        if (found.defaults.containsKey(ofFlyway + DRIVER)
                 && compatibility(environment, ofFlyway).isPostgresql()) {
-            Leftovers.resolveVendor(environment);
+            found.overrides.putAll(Leftovers.withVendor(environment));
+        }
+        return found;
+    }
+
+    private void replaceDriver(String property, String driver) {
+        overrides.put(property, Driver.class.getName());
+        warnings.add("Using Lightraft's driver in place of " + driver
+                + ", which can't open the URL. Remove the property " + property + ".");
+    }
+
+    private static ConfigurableEnvironment withoutOurSources(ConfigurableEnvironment whole, Map<String, Object> first) {
+        MutablePropertySources sources = new MutablePropertySources();
+        sources.addFirst(new MapPropertySource("lightraft-connection-details", first));
+        whole.getPropertySources().stream()
+                .filter(source -> !ConfigurationPropertySources.isAttachedConfigurationPropertySource(source))
+                .forEach(sources::addLast);
+        sources.remove(DEFAULTS_SOURCE);
+        sources.remove(OVERRIDES_SOURCE);
+        ConfigurableEnvironment environment = new AbstractEnvironment(sources) {};
+        ConfigurationPropertySources.attach(environment);
+        return environment;
+    }
+
+    /** Puts them into an environment, in the place of those for an earlier URL. */
+    void applyTo(ConfigurableEnvironment environment) {
+        MutablePropertySources sources = environment.getPropertySources();
+        sources.addLast(new MapPropertySource(DEFAULTS_SOURCE, defaults));
+        if (overrides.isEmpty()) {
+            sources.remove(OVERRIDES_SOURCE);
+        } else {
+            sources.addFirst(new MapPropertySource(OVERRIDES_SOURCE, overrides));
         }
     }
 
@@ -81,21 +119,21 @@ final class Defaults {
      * fail here and keep the application from starting.
      */
     private static String url(ConfigurableEnvironment environment, String name) {
-        for (PropertySource<?> source : environment.getPropertySources()) {
-            Object url = source.getProperty(name);
-            if (url != null) {
-                return withoutPlaceholder(environment, url.toString().strip());
+        try {
+            for (PropertySource<?> source : environment.getPropertySources()) {
+                Object url = source.getProperty(name);
+                if (url != null) {
+                    return withoutPlaceholder(environment, url.toString().strip());
+                }
             }
+            return "";
+        } catch (RuntimeException e) {
+            return ""; // as for a test's container that hasn't started; the code that needs the URL will report that
         }
-        return "";
     }
 
     /** Resolves a URL that starts with a placeholder, such as {@code ${DATABASE_URL}}. */
     private static String withoutPlaceholder(ConfigurableEnvironment environment, String url) {
-        try {
-            return url.startsWith("${") ? environment.resolvePlaceholders(url) : url;
-        } catch (RuntimeException e) {
-            return url; // the code that needs the URL will report the problem
-        }
+        return url.startsWith("${") ? environment.resolvePlaceholders(url) : url;
     }
 }
