@@ -1,6 +1,8 @@
 package io.lightraft.jdbc.metadata;
 
 import io.lightraft.jdbc.base.SelfWrapper;
+import io.lightraft.jdbc.postgres.Compatibility;
+import io.lightraft.jdbc.postgres.TableSchemas;
 import io.lightraft.jdbc.value.CompatibilityMode;
 import io.lightraft.jdbc.value.DeclaredType;
 import java.sql.Connection;
@@ -210,22 +212,20 @@ public final class SchemaMetaData extends EmptyAnswers implements SelfWrapper {
                 : Arrays.stream(types)
                         .map(type -> type.toUpperCase(Locale.ROOT))
                         .toList();
-        // Spring's SimpleJdbcInsert looks for the schema that it has asked for.
-        String schemaName =
-                schema.compatibilityMode().isPostgresql() && "public".equalsIgnoreCase(schemaPattern) ? "public" : null;
         for (@Nullable
         Object[] table : schema.query("""
                 SELECT name, CASE WHEN name LIKE 'sqlite\\_%' ESCAPE '\\' THEN 'SYSTEM TABLE'
                   WHEN ?1 OR type = 'view' OR rootpage = 0 THEN upper(type)
                   WHEN (SELECT group_concat(c.name) || ',increment_by' FROM pragma_table_info(t.name) c)
                     GLOB 'next_val,increment_by*' THEN 'SEQUENCE'
-                  ELSE 'TABLE' END AS kind
-                FROM (SELECT name, type, rootpage FROM sqlite_schema UNION ALL SELECT 'sqlite_schema', 'table', 1) t
+                  ELSE 'TABLE' END AS kind, sql
+                FROM (SELECT name, type, rootpage, sql FROM sqlite_schema UNION ALL SELECT 'sqlite_schema', 'table', 1, '') t
                 WHERE type IN ('table', 'view') AND name LIKE ?2 ESCAPE '\\' ORDER BY kind, name
                 """, schema.listsSequencesAsTables() ? 1L : 0L, pattern(tablePattern))) {
             Object name = table[0];
             String type = String.valueOf(table[1]);
             if (types == null || wanted.contains(type)) {
+                String schemaName = schemaOf(String.valueOf(table[2]), schemaPattern);
                 rows.add(new @Nullable Object[] {null, schemaName, name, type, null, null, null, null, null, null});
             }
         }
@@ -233,6 +233,17 @@ public final class SchemaMetaData extends EmptyAnswers implements SelfWrapper {
                 "TABLE_CAT TABLE_SCHEM TABLE_NAME TABLE_TYPE REMARKS TYPE_CAT TYPE_SCHEM TYPE_NAME"
                         + " SELF_REFERENCING_COL_NAME REF_GENERATION",
                 rows);
+    }
+
+    /** Names a table's schema only if that was asked for, as Spring's SimpleJdbcInsert does. Hibernate expects none. */
+    private @Nullable String schemaOf(String definition, @Nullable String asked) throws SQLException {
+        if (asked == null || !schema.compatibilityMode().isPostgresql()) {
+            return null;
+        } else if (asked.equalsIgnoreCase("public")) {
+            return "public";
+        }
+        String actual = TableSchemas.of(definition, connection.unwrap(Compatibility.class).variables);
+        return actual.equalsIgnoreCase(asked.replace("\\_", "_")) ? actual : null;
     }
 
     @Override
