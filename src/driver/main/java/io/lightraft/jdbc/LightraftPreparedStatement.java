@@ -10,6 +10,7 @@ import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.value.DecimalScales;
 import io.lightraft.jdbc.value.DeclaredType;
 import io.lightraft.jdbc.value.Parameters;
+import io.lightraft.jdbc.value.PgObjects;
 import io.lightraft.jdbc.value.TargetTypes;
 import io.lightraft.jdbc.value.Values;
 import java.io.InputStream;
@@ -199,7 +200,7 @@ final class LightraftPreparedStatement extends LightraftStatement implements Pre
         Object given = value != null && connection.compatibility.isPresent() && SqlArray.isArray(value)
                 ? SqlArray.copyOf(value, DeclaredType.of(null), connection.dateTimes())
                         .json()
-                : value;
+                : PgObjects.unwrap(value);
         arguments[parameter - 1] = Argument.of(given, connection.dateTimes(), calendar);
     }
 

@@ -12,6 +12,7 @@ import io.lightraft.jdbc.value.Decimals;
 import io.lightraft.jdbc.value.DeclaredType;
 import io.lightraft.jdbc.value.MemoryBlob;
 import io.lightraft.jdbc.value.MemoryClob;
+import io.lightraft.jdbc.value.PgObjects;
 import io.lightraft.jdbc.value.PostgresValues;
 import io.lightraft.jdbc.value.TimeResults;
 import io.lightraft.jdbc.value.Values;
@@ -43,6 +44,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A result set. The rows of a large result arrive while the program reads them. */
@@ -463,6 +465,12 @@ final class LightraftResultSet extends NavigableResultSet implements SelfWrapper
             return null;
         }
         DeclaredType type = inferredType(column);
+        if (origin.mode().isPostgresql() && PgObjects.mayStandFor(type)) {
+            DeclaredType exact = origin.computedType(column, rows.columns().size());
+            if (PgObjects.isJson(exact)) {
+                return PgObjects.of(exact, Objects.requireNonNull(getString(column)));
+            }
+        }
         return type.isArray() ? getArray(column) : Conversions.byType(type, value, moments);
     }
 
@@ -480,6 +488,12 @@ final class LightraftResultSet extends NavigableResultSet implements SelfWrapper
                 && origin.mode().isPostgresql()
                 && (type == Array.class || Object[].class.isAssignableFrom(type))) {
             return type.cast(type == Array.class ? getArray(column) : elements(column, type.getComponentType()));
+        } else if (type != null && PgObjects.TYPE.equals(Optional.of(type))) {
+            String text = getString(column);
+            return text == null
+                    ? null
+                    : type.cast(PgObjects.of(
+                            origin.computedType(column, rows.columns().size()), text));
         } else if (type == null || !Conversions.isKnown(type)) {
             throw new SQLException(
                     "Cannot convert the column value to " + (type == null ? "null" : type.getName())

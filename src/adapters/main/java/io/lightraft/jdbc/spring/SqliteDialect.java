@@ -1,12 +1,17 @@
 package io.lightraft.jdbc.spring;
 
 import io.lightraft.jdbc.value.CompatibilityMode;
+import io.lightraft.jdbc.value.PgObjects;
 import io.lightraft.jdbc.value.TimeZoneSource;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.springframework.data.jdbc.core.dialect.JdbcArrayColumns;
 import org.springframework.data.jdbc.core.dialect.JdbcDialect;
 import org.springframework.data.relational.core.dialect.AbstractDialect;
@@ -80,7 +85,15 @@ public final class SqliteDialect extends AbstractDialect implements JdbcDialect 
 
     @Override
     public Collection<Object> getConverters() {
-        return LocalTimes.converters(zone);
+        List<Object> converters = new ArrayList<>(LocalTimes.converters(zone));
+        PgObjects.TYPE.map(PgObjectText::new).ifPresent(converters::add);
+        return converters;
+    }
+
+    /** Otherwise Spring Data takes a {@code PGobject} for an entity. */
+    @Override
+    public Set<Class<?>> simpleTypes() {
+        return PgObjects.TYPE.stream().collect(Collectors.toSet());
     }
 
     @Override

@@ -81,6 +81,7 @@ record ResultTypes(String sql, ParameterTypes parameters) implements TableKeys.D
                         : DataType.UNKNOWN.size();
             case INTEGER ->
                 (Types.isLong(type) || hasBigserial(binding, column) ? DataType.BIGINT : DataType.UNKNOWN).size();
+            case JSON -> type.equals(DataType.JSONB) ? DeclaredType.JSONB : DeclaredType.JSON;
             case UUID -> DeclaredType.UUID_OBJECT;
             case UNKNOWN -> (adds(column) ? DataType.BIGINT : type).size();
             case ARRAY -> ofArray(binding, column);

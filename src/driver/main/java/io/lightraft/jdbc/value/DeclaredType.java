@@ -30,6 +30,11 @@ public record DeclaredType(String name, int precision, int scale) {
     /** The type of a computed decimal whose places are unknown. */
     public static final DeclaredType COMPUTED_DECIMAL = new DeclaredType("numeric", 0, 0);
 
+    /** The types of results that are JSON. */
+    public static final DeclaredType JSON = new DeclaredType("json", 0, 0);
+
+    public static final DeclaredType JSONB = new DeclaredType("jsonb", 0, 0);
+
     /** The type of a result that has single precision. */
     public static final DeclaredType SINGLE = new DeclaredType("float4", 0, 0);
 
@@ -77,6 +82,8 @@ public record DeclaredType(String name, int precision, int scale) {
             Map.entry(COMPUTED_DECIMAL.name, Types.NUMERIC),
             Map.entry(SINGLE.name, Types.REAL),
             Map.entry(PADDED, Types.CHAR),
+            Map.entry(JSON.name, Types.VARCHAR),
+            Map.entry(JSONB.name, Types.VARCHAR),
             Map.entry("REAL", Types.REAL),
             Map.entry("FLOAT", Types.FLOAT),
             Map.entry("CHAR", Types.CHAR),
