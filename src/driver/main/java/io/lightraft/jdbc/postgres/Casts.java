@@ -33,6 +33,7 @@ final class Casts {
 
     private static final String INTEGER_TEXT = " *[+-]?\\d+ *";
     private static final String NUMBER_TEXT = " *[+-]?(\\d+\\.?\\d*|\\.\\d+)([eE][+-]?\\d+)? *";
+    private static final Pattern NUMBER = Pattern.compile(NUMBER_TEXT);
     private static final String UUID_TEXT = "(?i)[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}";
     private static final String TIME_TEXT = "([01]\\d|2[0-3]):[0-5]\\d(:[0-5]\\d(\\.\\d{1,3})?)?";
     private static final String DATE_TEXT = "\\d{4}-\\d\\d-\\d\\d";
@@ -363,11 +364,15 @@ final class Casts {
     }
 
     static boolean isNumber(String text) {
-        return text.matches(NUMBER_TEXT);
+        return NUMBER.matcher(text).matches();
+    }
+
+    static boolean isTrue(String text) {
+        return TRUE.matcher(text).matches();
     }
 
     static boolean isTruth(String text) {
-        return TRUE.matcher(text).matches() || FALSE.matcher(text).matches();
+        return isTrue(text) || FALSE.matcher(text).matches();
     }
 
     /** Whether a text spells a date, time or timestamp. */
@@ -399,7 +404,7 @@ final class Casts {
     }
 
     private static Coercion truth(String text) {
-        return new Coercion.Constant(Literal.Kind.BOOLEAN, TRUE.matcher(text).matches() ? "TRUE" : "FALSE");
+        return new Coercion.Constant(Literal.Kind.BOOLEAN, isTrue(text) ? "TRUE" : "FALSE");
     }
 
     /** Fails for a text that is no JSON. */

@@ -286,6 +286,8 @@ public final class Compatibility {
                 Literals.requireRange(number.get().toString(), type);
             }
             return number.map(BigDecimal::floatValue);
+        } else if (given != null && ParameterCasts.converts(type)) {
+            return ParameterCasts.convert(given, type);
         } else if (given != null && type.is(DataType.Kind.INTERVAL)) {
             return Optional.of(Intervals.bound(given));
         } else if (type.is(DataType.Kind.DATE)) {

@@ -169,7 +169,9 @@ final class DataStatement implements DialectRules, Expressions.Context {
                     && types.of(cast).isNumber()) {
                 expects(parameter, types.of(cast));
             }
-            if (node instanceof Cast cast && DataType.of(cast.type()).is(Kind.INTEGER)) {
+            if (node instanceof Cast cast
+                    && DataType.of(cast.type()).is(Kind.INTEGER)
+                    && !ParameterCasts.takes(cast, tree)) {
                 noteParametersOf(cast);
             } else if (node instanceof Cast cast
                     && cast.value().bare() instanceof Parameter parameter

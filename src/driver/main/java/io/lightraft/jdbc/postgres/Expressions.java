@@ -639,7 +639,10 @@ final class Expressions {
 
     private Coercion coercion(Cast cast, DataType target) throws SQLException {
         Operand value = operand(cast.value());
-        if (target.isTemporal() && value.text().filter("now"::equalsIgnoreCase).isPresent()) {
+        if (ParameterCasts.takes(cast, tree)) {
+            return ParameterCasts.coercion(target);
+        } else if (target.isTemporal()
+                && value.text().filter("now"::equalsIgnoreCase).isPresent()) {
             return Coercion.replacedBy(Times.now(target, context.offset(tree.source(cast))));
         } else if (target.is(Kind.ARRAY)
                 && value.text().filter(text -> text.matches("(?s)\\{.+}")).isPresent()) {

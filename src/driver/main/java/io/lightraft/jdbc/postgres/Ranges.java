@@ -74,7 +74,9 @@ final class Ranges {
             template = ofInteger(operation, largest(operation));
         } else if (node instanceof Binary shift && shiftsNarrowInteger(shift)) {
             template = ofInteger(shift, Double.POSITIVE_INFINITY);
-        } else if (node instanceof Cast cast && !types.isSqlites(cast)) {
+        } else if (node instanceof Cast cast
+                && !types.isSqlites(cast)
+                && !ParameterCasts.takes(cast, expressions.tree)) {
             template = ofCast(cast);
         } else if (node instanceof Call call) {
             guardResult(call);

@@ -1,0 +1,79 @@
+package io.lightraft.jdbc.postgres;
+
+import io.lightraft.jdbc.postgres.DataType.Kind;
+import io.lightraft.jdbc.syntax.Expression.Cast;
+import io.lightraft.jdbc.syntax.Expression.Parameter;
+import io.lightraft.jdbc.syntax.SyntaxTree;
+import io.lightraft.jdbc.value.Decimals;
+import io.lightraft.jdbc.value.DeclaredType;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.sql.SQLException;
+import java.util.Optional;
+
+/**
+ * Casts the value of a parameter to a number or a boolean when it is bound. SQL that checks and rounds any value takes
+ * thousands of characters for each cast.
+ */
+final class ParameterCasts {
+
+    private ParameterCasts() {}
+
+    static boolean converts(DataType type) {
+        return type.is(Kind.BOOLEAN) || (type.isNumber() && !type.isSingle());
+    }
+
+    /** A numbered parameter may have other uses. A cast that SQLite has too is left to {@link Types#isSqlites}. */
+    static boolean takes(Cast cast, SyntaxTree tree) {
+        if (!(cast.value().bare() instanceof Parameter parameter)) {
+            return false;
+        }
+        DataType type = DataType.of(cast.type());
+        return converts(type)
+                && tree.source(parameter).equals("?")
+                && (!cast.isStandard() || type.is(Kind.BOOLEAN) || type.size().hasScale());
+    }
+
+    /** Returns the SQL around the parameter, which gives it the affinity of its type. */
+    static Coercion coercion(DataType type) {
+        String affinity = switch (type.kind()) {
+            case DECIMAL -> "NUMERIC";
+            case FLOAT -> "REAL";
+            default -> "INTEGER";
+        };
+        return new Coercion.Computed(value -> value.map(sql -> "CAST(" + sql + " AS " + affinity + ")"));
+    }
+
+    /** Returns what is sent for a value, unless that is the value itself. */
+    static Optional<Object> convert(Object given, DataType type) throws SQLException {
+        if (given instanceof Boolean) {
+            return Optional.empty();
+        } else if (type.is(Kind.BOOLEAN)) {
+            String text = given instanceof Integer number ? String.valueOf(number != 0) : given.toString();
+            Literals.require(text, type);
+            return Optional.of(Casts.isTrue(text));
+        }
+        Literals.require(given.toString(), given instanceof Number ? DataType.NUMERIC : type);
+        BigDecimal number = Decimals.parse(given).orElseThrow();
+        boolean isFloat = given instanceof Double || given instanceof Float;
+        BigDecimal cast = number;
+        if (type.is(Kind.INTEGER)) {
+            cast = number.setScale(0, isFloat ? RoundingMode.HALF_EVEN : RoundingMode.HALF_UP);
+            Literals.requireRange(cast.toString(), type);
+        } else if (type.size().hasScale()) {
+            cast = fitted(isFloat ? number.round(new MathContext(Decimals.DIGITS)) : number, type);
+        }
+        return given instanceof Number && cast.equals(number) ? Optional.empty() : Optional.of(cast);
+    }
+
+    private static BigDecimal fitted(BigDecimal number, DataType type) throws SQLException {
+        DeclaredType size = type.size();
+        BigDecimal rounded = size.round(number);
+        if (rounded.abs().compareTo(BigDecimal.ONE.scaleByPowerOfTen(size.precision() - size.scale())) >= 0) {
+            throw Invalid.value(
+                    Invalid.OUT_OF_RANGE, number + " is out of range for " + type.declared() + ". Use a wider type.");
+        }
+        return rounded;
+    }
+}
