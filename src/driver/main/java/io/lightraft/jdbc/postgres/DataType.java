@@ -18,8 +18,10 @@ import java.time.OffsetTime;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -125,8 +127,20 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
     private static final Pattern NEGATIVE_SCALE = Pattern.compile(",\\s*-");
     private static final Pattern ZONED = Pattern.compile("(?i)time(stamp)?tz|with\\s+time");
 
+    /** The names parsed so far. Several rules ask for the type of each cast, and a program has only a few. */
+    private static final Map<String, DataType> PARSED = new ConcurrentHashMap<>();
+
+    private static final int MAX_PARSED = 1_000;
+
     /** Returns {@link #UNKNOWN} for a name that is not a built-in type. */
     static DataType of(String written) {
+        if (PARSED.size() > MAX_PARSED) {
+            PARSED.clear();
+        }
+        return PARSED.computeIfAbsent(written, DataType::parse);
+    }
+
+    private static DataType parse(String written) {
         if (ARRAY_SUFFIX.matcher(written).matches()) {
             return ARRAY;
         } else if (NEGATIVE_SCALE.matcher(written).find()) {

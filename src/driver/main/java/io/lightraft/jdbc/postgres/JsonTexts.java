@@ -18,6 +18,7 @@ import io.lightraft.jdbc.syntax.Syntax.Select;
 import io.lightraft.jdbc.syntax.Syntax.Upsert;
 import java.sql.SQLException;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -39,6 +40,7 @@ final class JsonTexts {
     private final Expressions expressions;
     private final Rewriter out;
     private final Set<Span> converted = new HashSet<>();
+    private final IdentityHashMap<Call, List<Binary>> withinCoalesce = new IdentityHashMap<>();
 
     JsonTexts(Expressions expressions) {
         this.expressions = expressions;
@@ -51,17 +53,20 @@ final class JsonTexts {
     }
 
     /** Returns the uses of {@code ->>} whose value an expression passes on. */
-    private static List<Binary> extractions(Expression value) {
-        if (value.bare() instanceof Call call
+    private List<Binary> extractions(Expression value) {
+        if (!(value.bare() instanceof Call call
                 && call.function().equals("COALESCE")
-                && call.arguments().size() > 1) {
-            return call.arguments().stream()
+                && call.arguments().size() > 1)) {
+            return isExtraction(value) ? List.of((Binary) value.bare()) : List.of();
+        }
+        List<Binary> found = withinCoalesce.get(call);
+        if (found == null) {
+            found = call.arguments().stream()
                     .flatMap(choice -> extractions(choice).stream())
                     .toList();
+            withinCoalesce.put(call, found);
         }
-        return value.bare() instanceof Binary operation && operation.operator().equals("->>")
-                ? List.of(operation)
-                : List.of();
+        return found;
     }
 
     static boolean isExtraction(Expression value) {

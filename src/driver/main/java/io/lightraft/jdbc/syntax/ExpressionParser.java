@@ -248,46 +248,57 @@ final class ExpressionParser {
         return new Case(in.since(start), operand, whens, results);
     }
 
+    /** Nested calls recurse through this method and {@link #call}, so all else has methods of its own, to spare the stack. */
     private Expression named() throws SQLException {
+        Optional<Expression> special = specialForm();
+        if (special.isPresent()) {
+            return special.get();
+        }
+        boolean isWord = in.peek(0).kind() == Kind.WORD;
+        Name name = in.sees("ALL") && in.word(1).equals("(") ? in.anyName() : in.qualifiedName();
+        return in.sees("(") ? call(name) : withoutArguments(name, isWord);
+    }
+
+    /** Reads an expression that begins with a keyword, if one follows. */
+    private Optional<Expression> specialForm() throws SQLException {
         int start = in.start();
         if (in.accept("CAST", "(")) {
             Expression value = expression();
             in.expect("AS");
             String type = anyTypeName();
             in.expect(")");
-            return new Cast(in.since(start), value, type, true);
+            return Optional.of(new Cast(in.since(start), value, type, true));
         } else if (in.accept("ARRAY", "[")) {
             List<Expression> items = in.sees("]") ? List.of() : in.list(this::expression);
             in.expect("]");
-            return special(start, "ARRAY", items);
+            return Optional.of(special(start, "ARRAY", items));
         } else if (in.word(3).equals("FROM") && in.peek(2).kind() != Kind.SYMBOL && in.accept("EXTRACT", "(")) {
             Literal field = literal(Literal.Kind.TEXT, in.peek(0).text());
             in.expect("FROM");
             Expression moment = expression();
             in.expect(")");
-            return special(start, "EXTRACT", List.of(field, moment));
+            return Optional.of(special(start, "EXTRACT", List.of(field, moment)));
         } else if (dialect == Dialect.POSTGRESQL && seesTrimmedSide()) {
-            return trim();
+            return Optional.of(trim());
         } else if (dialect == Dialect.POSTGRESQL && in.accept("POSITION", "(")) {
             Expression part = above(dialect.precedence("IN"));
             in.expect("IN");
             Expression text = expression();
             in.expect(")");
-            return special(start, "POSITION", List.of(part, text));
+            return Optional.of(special(start, "POSITION", List.of(part, text)));
         } else if (in.accept("NEXT", "VALUE", "FOR")) {
             Name sequence = in.qualifiedName();
-            return sequenceCall(start, "NEXTVAL", sequence.text(), sequence.whole());
+            return Optional.of(sequenceCall(start, "NEXTVAL", sequence.text(), sequence.whole()));
         } else if (seesTypedLiteral()) {
-            return typedLiteral();
-        } else if (in.word(1).equals("(") && in.sees("ALL")) {
-            return call(in.anyName());
+            return Optional.of(typedLiteral());
         }
-        boolean isWord = in.peek(0).kind() == Kind.WORD;
-        Name name = in.qualifiedName();
+        return Optional.empty();
+    }
+
+    private Expression withoutArguments(Name name, boolean isWord) throws SQLException {
+        int start = name.whole().start();
         if (in.accept(".", "*")) {
             return new Star(in.since(start), name.text());
-        } else if (in.sees("(")) {
-            return call(name);
         } else if (isWord && name.qualifier().isEmpty() && isClock(name.key())) {
             return special(start, name.key(), List.of());
         } else if (dialect == Dialect.POSTGRESQL
@@ -409,6 +420,11 @@ final class ExpressionParser {
             order().forEach(term -> modifiers.add(term.value()));
             in.expect(")");
         }
+        return restOfCall(name, arguments, modifiers, isDistinct);
+    }
+
+    private Call restOfCall(Name name, List<Expression> arguments, List<Expression> modifiers, boolean isDistinct)
+            throws SQLException {
         if (in.accept("FILTER", "(", "WHERE")) {
             modifiers.add(expression());
             in.expect(")");
