@@ -75,6 +75,10 @@ record Argument(@Nullable Object given, @Nullable Object value, Kind kind) {
         return value instanceof String && !isDate() ? TimeParameters.dayBegunBy(given) : Optional.empty();
     }
 
+    boolean isTimeAsText() {
+        return value instanceof String && DateTimes.isDateOrTime(given);
+    }
+
     /** Whether it is a UUID, or the text of one. */
     boolean isUuid() {
         return value instanceof String text && UuidForm.isText(text);

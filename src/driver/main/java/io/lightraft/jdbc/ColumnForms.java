@@ -6,6 +6,7 @@ import io.lightraft.jdbc.postgres.Refusal;
 import io.lightraft.jdbc.syntax.Dialect;
 import io.lightraft.jdbc.text.AssumedSchema;
 import io.lightraft.jdbc.text.Comparisons.Kind;
+import io.lightraft.jdbc.text.MillisColumns;
 import io.lightraft.jdbc.text.ParameterKind;
 import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.text.TableColumn;
@@ -24,6 +25,7 @@ import java.sql.SQLSyntaxErrorException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -140,7 +142,13 @@ final class ColumnForms {
                 break; // a Statement has no values, which the node reports
             }
             ValueTarget target = parameter.target();
-            Argument converted = convert(timeFor(given.get(parameter.given()), target), target, catalog);
+            Argument argument = given.get(parameter.given());
+            Optional<Object> millis = argument.isTimeAsText() && !dateTimes.asMillis()
+                    ? new MillisColumns(catalog).convert(Objects.requireNonNull(argument.given()), target)
+                    : Optional.empty();
+            Argument converted = millis.isPresent()
+                    ? new Argument(argument.given(), millis.get(), Kind.PLAIN)
+                    : convert(timeFor(argument, target), target, catalog);
             if (parameter.sent() < sent.size()) {
                 sent.set(parameter.sent(), converted);
             } else {
@@ -165,7 +173,7 @@ final class ColumnForms {
 
     private boolean needsColumns(ParsedSql sql, List<Argument> arguments) {
         for (Argument argument : arguments) {
-            if (mode == TypeMode.DECLARED || argument.isUuid() || argument.day().isPresent()) {
+            if (mode == TypeMode.DECLARED || argument.isUuid() || argument.isTimeAsText()) {
                 return sql.isDataStatement() || rewrites(sql);
             }
         }

@@ -152,8 +152,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
 
     /** Runs the driver's own queries as part of a call. */
     TableKeys.Query queries(Call call) {
-        return (sql, values) ->
-                session.query(BoundStatement.ofDriver(sql, values), call).drain();
+        return new SessionQuery(session, this::secondSession, call);
     }
 
     @Override

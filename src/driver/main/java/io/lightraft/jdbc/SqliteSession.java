@@ -97,4 +97,9 @@ final class SqliteSession implements Compatibility.Session {
     public List<@Nullable Object[]> run(String sql, Object... values) throws SQLException {
         return connection.queries(call).run(sql, values);
     }
+
+    @Override
+    public TableKeys.Query outside() {
+        return connection.queries(call).outside();
+    }
 }

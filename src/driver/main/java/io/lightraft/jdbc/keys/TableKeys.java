@@ -3,6 +3,7 @@ package io.lightraft.jdbc.keys;
 import io.lightraft.jdbc.hrana.ClusterAddress.Host;
 import io.lightraft.jdbc.hrana.Deadline;
 import io.lightraft.jdbc.text.TableColumn;
+import io.lightraft.jdbc.value.TimeForm;
 import io.lightraft.jdbc.value.UuidForm;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -23,6 +24,11 @@ public final class TableKeys {
     /** Runs a query. */
     public interface Query {
         List<@Nullable Object[]> run(String sql, Object... values) throws SQLException;
+
+        /** Returns one for queries of users' rows, which an open transaction should not depend on. */
+        default Query outside() {
+            return this;
+        }
     }
 
     /** Work on an SQL text that gives the same result until the schema changes. It is its own key in the cache. */
@@ -39,16 +45,17 @@ public final class TableKeys {
 
     private static final long LIFETIME_MILLIS = 60_000;
     private static final int MAX_ENTRIES = 10_000;
-    private static final int UUID_SAMPLE_SIZE = 1;
+    private static final int SAMPLE_SIZE = 1;
 
     private record Name(List<Host> cluster, String table) {}
 
-    /** @param uuidForms by column, for those that have had a UUID parameter */
+    /** The forms are by column, for those that have met such a value. */
     private record Entry(
             TableKey key,
             List<TableColumn> columns,
             List<String> definitions,
             Map<String, UuidForm> uuidForms,
+            Map<String, TimeForm> timeForms,
             AtomicBoolean isForgotten,
             long generation,
             Deadline expiry) {
@@ -161,9 +168,22 @@ public final class TableKeys {
             Map<String, UuidForm> known = use(column.table()).uuidForms;
             UuidForm form = known.get(column.name());
             if (form == null) {
-                form = UuidColumn.read(query, column.table(), column.name(), UUID_SAMPLE_SIZE)
+                form = UuidColumn.read(query, column.table(), column.name(), SAMPLE_SIZE)
                         .map(UuidColumn::form)
                         .orElse(UuidForm.TEXT);
+                known.put(column.name(), form);
+            }
+            return form;
+        }
+
+        @Override
+        public TimeForm timeForm(TableColumn column) throws SQLException {
+            Map<String, TimeForm> known = use(column.table()).timeForms;
+            TimeForm form = known.get(column.name());
+            if (form == null) {
+                form = StoredTypes.read(query.outside(), column.table(), column.name(), SAMPLE_SIZE)
+                        .map(StoredTypes::timeForm)
+                        .orElse(TimeForm.TEXT);
                 known.put(column.name(), form);
             }
             return form;
@@ -198,6 +218,7 @@ public final class TableKeys {
                 key,
                 TableKey.columnsOf(table, rows),
                 TableKey.definitionsOf(rows),
+                new ConcurrentHashMap<>(),
                 new ConcurrentHashMap<>(),
                 new AtomicBoolean(),
                 generation,

@@ -29,6 +29,7 @@ import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.text.Declaration;
 import io.lightraft.jdbc.text.DialectRules;
 import io.lightraft.jdbc.text.IndexedExpressions;
+import io.lightraft.jdbc.text.MillisColumns;
 import io.lightraft.jdbc.text.ParameterKind;
 import io.lightraft.jdbc.text.Pass;
 import io.lightraft.jdbc.text.QueryColumns;
@@ -139,6 +140,7 @@ final class DataStatement implements DialectRules, Expressions.Context {
     /** Binds the statement, and returns the pass that prints it. */
     Pass bind() throws SQLException {
         new NameChecks(binding).require(settings.path);
+        new MillisColumns(binding.catalog()).refuseComputing(tree, names);
         IdentityHashMap<Syntax, TableColumn> storedValues = new IdentityHashMap<>();
         IdentityHashMap<Syntax, List<TableColumn>> storedQueries = new IdentityHashMap<>();
         writes.values.forEach(stored -> storedValues.put(stored.value(), stored.column()));

@@ -1,5 +1,6 @@
 package io.lightraft.jdbc.text;
 
+import io.lightraft.jdbc.value.TimeForm;
 import io.lightraft.jdbc.value.UuidForm;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -44,6 +45,11 @@ public final class AssumedSchema implements TableColumn.Catalog {
     @Override
     public UuidForm uuidForm(TableColumn column) throws SQLException {
         return catalog.uuidForm(column);
+    }
+
+    @Override
+    public TimeForm timeForm(TableColumn column) throws SQLException {
+        return catalog.timeForm(column);
     }
 
     @Override

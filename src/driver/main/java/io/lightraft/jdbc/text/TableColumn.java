@@ -4,6 +4,7 @@ import io.lightraft.jdbc.syntax.Dialect;
 import io.lightraft.jdbc.syntax.Names;
 import io.lightraft.jdbc.syntax.SyntaxTree;
 import io.lightraft.jdbc.value.DeclaredType;
+import io.lightraft.jdbc.value.TimeForm;
 import io.lightraft.jdbc.value.UuidForm;
 import java.sql.SQLException;
 import java.util.List;
@@ -72,6 +73,11 @@ public record TableColumn(
         /** Returns the form in which a column holds UUIDs. */
         default UuidForm uuidForm(TableColumn column) throws SQLException {
             return UuidForm.ofDeclaredType(column.type.name());
+        }
+
+        /** Returns the form in which a table's column holds times. */
+        default TimeForm timeForm(TableColumn column) throws SQLException {
+            return TimeForm.TEXT;
         }
     }
 

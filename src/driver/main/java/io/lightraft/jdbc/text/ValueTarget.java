@@ -78,6 +78,12 @@ public record ValueTarget(TableColumn column, ValueUse use, Spelling spelling, O
             return value;
         }
         String text = (String) value;
+        Optional<Object> millis = type.isDateOrTime() && !dateTimes.asMillis()
+                ? new MillisColumns(catalog).convert(text, this)
+                : Optional.empty();
+        if (millis.isPresent()) {
+            return millis.get();
+        }
         if (type.isTimestamp()) {
             // A comparison asks for the milliseconds separately.
             DateTimes writer = use == ValueUse.COMPARED ? new DateTimes(dateTimes.zone(), false) : dateTimes;

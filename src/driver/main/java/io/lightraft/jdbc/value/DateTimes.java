@@ -225,6 +225,23 @@ public record DateTimes(ZoneId zone, boolean asMillis, ZoneId session) {
         });
     }
 
+    /** Returns what a column of milliseconds holds for a date, a time, or the text of one. It is read back the same. */
+    public static Optional<Object> millis(Object value) {
+        ZoneId jvm = ZoneId.systemDefault();
+        if (value instanceof String text) {
+            return millisForm(text);
+        } else if (value instanceof CalendarTime time) {
+            return millis(time.value());
+        } else if (value instanceof LocalDateTime local) {
+            return millis(local.atZone(jvm));
+        } else if (value instanceof LocalDate day) {
+            return millis(day.atStartOfDay());
+        } else if (value instanceof LocalTime time) {
+            return millis(time.atDate(LocalDate.EPOCH));
+        }
+        return Optional.ofNullable(new DateTimes(jvm, true).write(value, null)).filter(Long.class::isInstance);
+    }
+
     /** Returns what is written for the time that a text spells. */
     public Optional<Object> timeForm(String text) {
         Optional<Object> timeOfDay = parseLeniently(text).map(parsed -> {
