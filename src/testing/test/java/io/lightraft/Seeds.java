@@ -3,6 +3,7 @@ package io.lightraft;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 
 /**
@@ -18,7 +19,19 @@ public final class Seeds {
 
     private static volatile OptionalInt fixedPercent = OptionalInt.empty();
 
+    private static volatile Consumer<long[]> observer = seeds -> {};
+
     private Seeds() {}
+
+    /** Tells a {@link Hunt} of all seeds that tests get. */
+    static void observe(Consumer<long[]> hunt) {
+        observer = hunt;
+    }
+
+    private static long[] observed(long... seeds) {
+        observer.accept(seeds);
+        return seeds;
+    }
 
     /** For a class loader that has its own copy of the project: makes its tests run the same seeds everywhere. */
     public static void fixAt(int percent) {
@@ -27,7 +40,7 @@ public final class Seeds {
 
     /** Returns the seed in {@code -Dseed}, the commit's, or else a new one. The test must print it if it fails. */
     public static long fresh() {
-        return Long.getLong("seed", commit().map(Seeds::firstOf).orElseGet(new Random()::nextLong));
+        return observed(Long.getLong("seed", commit().map(Seeds::firstOf).orElseGet(new Random()::nextLong)))[0];
     }
 
     /**
@@ -53,7 +66,7 @@ public final class Seeds {
             return LongStream.rangeClosed(Long.parseLong(range[0]), Long.parseLong(range[range.length - 1]))
                     .toArray();
         }
-        return share(all, percent, commit());
+        return observed(share(all, percent, commit()));
     }
 
     static long[] share(int all, int percent, Optional<String> commit) {
@@ -63,7 +76,9 @@ public final class Seeds {
     }
 
     private static Optional<String> commit() {
-        return variable("SEEDS_COMMIT").filter(hash -> fixedPercent.isEmpty());
+        return Optional.ofNullable(System.getProperty("seeds.commit"))
+                .or(() -> variable("SEEDS_COMMIT"))
+                .filter(hash -> fixedPercent.isEmpty());
     }
 
     private static long firstOf(String commit) {
