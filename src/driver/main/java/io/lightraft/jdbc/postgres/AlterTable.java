@@ -521,6 +521,9 @@ final class AlterTable {
         finish();
         ViewNames.pin(tables, name, Optional.of(old), newName);
         rename("COLUMN " + quote(old) + " TO " + quote(newName), name);
+        if (schema.findTable(name).isPresent()) {
+            change().renameFormCheck(edit().column(newName));
+        }
     }
 
     private void renameConstraint(String old, String newName) throws SQLException {

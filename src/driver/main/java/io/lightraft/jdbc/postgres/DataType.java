@@ -170,7 +170,11 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
             case "JSON" -> JSON;
             case "JSONB" -> JSONB;
             case "JSON ARRAY TEXT" -> ARRAY;
-            case "BYTEA", "OID", "BLOB", "LONGBLOB", "MEDIUMBLOB", "BINARY", "VARBINARY", "LONGVARBINARY" ->
+            // The others may hold texts: an oid also stands for a CLOB.
+            case "BYTEA" ->
+                plain(Kind.BYTES, "BLOB")
+                        .limited("BYTEA, WHICH TAKES ONLY BLOBS", value -> "typeof(" + value + ") IN ('blob', 'null')");
+            case "OID", "BLOB", "LONGBLOB", "MEDIUMBLOB", "BINARY", "VARBINARY", "LONGVARBINARY" ->
                 plain(Kind.BYTES, "BLOB");
             case "UUID", "UUID TEXT" -> UUID;
             case "DATE" -> DATE;

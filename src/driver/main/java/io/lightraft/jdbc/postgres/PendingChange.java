@@ -14,6 +14,7 @@ import io.lightraft.jdbc.syntax.SyntaxTree;
 import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.text.CreateTable.Column;
 import io.lightraft.jdbc.text.CreateTable.Constraint;
+import io.lightraft.jdbc.text.FormCheck;
 import io.lightraft.jdbc.text.SqlNames;
 import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
@@ -153,11 +154,25 @@ final class PendingChange {
         List<Constraint> old = limitsOf(column);
         redeclare(column, type.declared());
         edit.setType(column, type);
+        if (old.stream().noneMatch(FormCheck::is)) { // nothing has kept its rows in their form
+            column.constraints().removeIf(FormCheck::is);
+        }
         for (Constraint limit : limitsOf(column)) {
             if (storedWithNameOf(limit) > 0 && old.stream().noneMatch(one -> SqlNames.same(one.name(), limit.name()))) {
                 byCopy(); // a renamed column has kept that name
             }
             constraintInPlace("ADD " + limit.sql());
+        }
+    }
+
+    /** Puts a column's new name into the error for a wrong form. */
+    void renameFormCheck(Column column) {
+        for (Constraint old :
+                column.constraints().stream().filter(FormCheck::is).toList()) {
+            Constraint renamed = FormCheck.renamed(old, column.name());
+            column.constraints().set(column.constraints().indexOf(old), renamed);
+            dropped(old);
+            constraintInPlace("ADD " + renamed.sql());
         }
     }
 
@@ -208,6 +223,12 @@ final class PendingChange {
                 && from.size().scale() == to.size().scale();
         if (from.kind() == to.kind() && (!to.is(Kind.DECIMAL) || isSameScale)) {
             return;
+        }
+        for (Dependent trigger :
+                from.size().hasScale() ? tables.dependents.of(name, Create.Kind.TRIGGER) : List.<Dependent>of()) {
+            if (new TriggerDecimals(schema).rounds(trigger, name, column)) {
+                throw refusal(column, trigger.description());
+            }
         }
         for (Dependent view : tables.dependents.of(name, column, Create.Kind.VIEW)) {
             boolean dependsOnType = from.kind() == to.kind()

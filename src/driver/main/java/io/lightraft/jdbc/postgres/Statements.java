@@ -132,7 +132,7 @@ final class Statements {
             tables.enums.create(
                     name.name(), tables.path.commentFor(name), words.group().words());
         } else if (words.sees("VIRTUAL TABLE") || (words.sees("TRIGGER") && !CreateTable.mentions(sql, "EXECUTE"))) {
-            schema.runTyped(Clocks.inTrigger(sql, tables)); // SQLite's own
+            schema.runTyped(new TriggerDecimals(schema).round(Clocks.inTrigger(sql, tables))); // SQLite's own
         } else {
             throw unknown(words);
         }

@@ -9,6 +9,7 @@ import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.text.CreateTable.Column;
 import io.lightraft.jdbc.text.CreateTable.Constraint;
 import io.lightraft.jdbc.text.Declaration;
+import io.lightraft.jdbc.text.FormCheck;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -112,12 +113,13 @@ final class TableEdit {
         }
         if (Sequences.of(column).isEmpty()) {
             type.check(column.name()).ifPresent(column::add);
+            FormCheck.constraint(column.name(), type.declared(), tables.zone).ifPresent(column::add);
         }
     }
 
     private void addTo(Column column, DataType type, Constraint constraint) throws SQLException {
         if (constraint.isTypeLimit()) { // SQLite's SQL, as an import writes it
-            column.constraints().removeIf(Constraint::isTypeLimit);
+            column.constraints().removeIf(own -> own.isTypeLimit() && FormCheck.is(own) == FormCheck.is(constraint));
             column.constraints().add(constraint);
         } else if (constraint.kind().equals("DEFAULT")) {
             setDefault(column, type, constraint.value());

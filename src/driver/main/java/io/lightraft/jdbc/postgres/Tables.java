@@ -55,7 +55,9 @@ final class Tables {
     final Dialect dialect;
 
     private final DeferredChecks deferredChecks;
-    private final ZoneId zone;
+
+    /** The one in which instants are stored. */
+    final ZoneId zone;
 
     Tables(Schema schema, Casts casts, ZoneId zone, SearchPath path, Dialect dialect) {
         this.dialect = dialect;

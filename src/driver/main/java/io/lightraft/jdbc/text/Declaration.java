@@ -51,7 +51,7 @@ public record Declaration(String limit, String collation, boolean isKey, boolean
     /** See {@link #limit}. */
     public static String limitOf(CreateTable.Column column) {
         return column.constraints().stream()
-                .filter(CreateTable.Constraint::isTypeLimit)
+                .filter(constraint -> constraint.isTypeLimit() && !FormCheck.is(constraint))
                 .map(limit -> limit.name().substring(limit.name().lastIndexOf(FITS) + FITS.length()))
                 .findFirst()
                 .orElse("");

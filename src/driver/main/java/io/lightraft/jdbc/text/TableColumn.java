@@ -81,12 +81,12 @@ public record TableColumn(
         }
     }
 
-    static TableColumn undeclared(String table, String name) {
+    public static TableColumn undeclared(String table, String name) {
         return new TableColumn(table, name, DeclaredType.of(null), /* isGenerated= */ false, /* hasDefault= */ false);
     }
 
     /** Returns this column as if it were declared with another type. */
-    TableColumn as(DeclaredType other) {
+    public TableColumn as(DeclaredType other) {
         return new TableColumn(table, name, other, isGenerated, hasDefault, declaration);
     }
 

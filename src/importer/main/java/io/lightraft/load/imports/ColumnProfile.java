@@ -62,6 +62,8 @@ final class ColumnProfile {
         /** In a column for dates, one with a time that can't be left out. */
         DATE_WITH_TIME,
         NUMBER,
+        /** It has more places than its column keeps. */
+        ROUNDED,
         /** In a column for times, text that SQLite's date functions don't read. */
         NOT_ISO_TIME
     }
@@ -152,6 +154,11 @@ final class ColumnProfile {
     void addTruthValue(long line, String written) {
         count(line, written);
         mark(Trait.TRUTH_VALUE, line, written);
+    }
+
+    /** Notes that a value which has been added was then rounded. */
+    void addRounded(long line, String text) {
+        mark(Trait.ROUNDED, line, text);
     }
 
     /** Adds a value whose type is known. */

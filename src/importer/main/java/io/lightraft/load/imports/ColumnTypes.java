@@ -57,6 +57,9 @@ final class ColumnTypes {
             case NEW, ANY -> ofUndeclared();
         };
         return decision.notingIf(profile.has(Trait.TRUTH_VALUE), "true and false were stored as 1 and 0")
+                .notingIf(
+                        profile.has(Trait.ROUNDED),
+                        "numbers were rounded to its scale: " + profile.first(Trait.ROUNDED))
                 .notingIf(profile.has(Trait.BLOB), "hexadecimal was stored as bytes. To keep it as text, use --text");
     }
 

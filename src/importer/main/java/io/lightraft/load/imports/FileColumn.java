@@ -5,6 +5,12 @@ import io.lightraft.load.imports.RowSource.Syntax;
 import io.lightraft.load.imports.RowSource.Typed;
 import io.lightraft.sql.schema.Affinity;
 import io.lightraft.sql.schema.TableColumn;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A column of a text file. Converts its values as was decided last, and gathers the facts for the next decision. */
@@ -12,6 +18,8 @@ final class FileColumn {
 
     /** The length of the prefix of a blob in hexadecimal. */
     private static final int HEX_PREFIX_CHARS = 2;
+
+    private static final Pattern SCALE = Pattern.compile("NUMERIC\\(\\d+, (\\d{1,4})\\)");
 
     final String name;
 
@@ -23,16 +31,34 @@ final class FileColumn {
 
     final TargetKind kind;
     private final Syntax syntax;
+
+    /** Whether the table is one for {@code compatibility=postgresql-15}, whose values must have the driver's forms. */
+    private final boolean needsForm;
+
+    private final OptionalInt scale;
     private ColumnProfile profile;
     private ColumnDecision decision = ColumnDecision.TEXT;
 
-    FileColumn(String name, @Nullable TableColumn target, Affinity affinity, TargetKind kind, Syntax syntax) {
+    FileColumn(
+            String name,
+            @Nullable TableColumn target,
+            Affinity affinity,
+            TargetKind kind,
+            Syntax syntax,
+            boolean needsForm) {
         this.name = name;
         this.target = target;
         this.affinity = affinity;
         this.kind = kind;
         this.syntax = syntax;
+        this.needsForm = needsForm;
+        scale = target != null && kind == TargetKind.DECIMAL ? scaleOf(target.type()) : OptionalInt.empty();
         profile = new ColumnProfile(kind);
+    }
+
+    private static OptionalInt scaleOf(String type) {
+        Matcher parts = SCALE.matcher(type);
+        return parts.matches() ? OptionalInt.of(Integer.parseInt(parts.group(1))) : OptionalInt.empty();
     }
 
     /** What is known about the values since {@link #forgetValues}. */
@@ -58,6 +84,27 @@ final class FileColumn {
     /** Returns what is stored for a String, Quoted or Typed of the {@link RowSource}. */
     @Nullable
     Object convert(long line, Object value) {
+        Object converted = asDecided(line, value);
+        return needsForm && converted != null ? inForm(line, converted) : converted;
+    }
+
+    /** What can't be given the form stays as it is, for the column's CHECK to refuse. */
+    private Object inForm(long line, Object value) {
+        if (value instanceof String text) {
+            return Objects.requireNonNullElse(kind.toDriverForm().apply(text, /* isQuoted= */ false), text);
+        } else if (value instanceof Double real && Double.isFinite(real) && scale.isPresent()) {
+            double rounded = BigDecimal.valueOf(real)
+                    .setScale(scale.getAsInt(), RoundingMode.HALF_UP)
+                    .doubleValue();
+            if (rounded != real) {
+                profile.addRounded(line, real.toString());
+            }
+            return rounded;
+        }
+        return value;
+    }
+
+    private @Nullable Object asDecided(long line, Object value) {
         if (value instanceof Typed typed) {
             return convertTyped(line, typed);
         }

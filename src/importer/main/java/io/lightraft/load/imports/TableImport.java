@@ -214,7 +214,8 @@ final class TableImport {
             boolean isLeftOut = existing != null && target == null;
             TargetKind kind = isLeftOut || options.keepsText(name) ? TargetKind.AS_WRITTEN : TargetKind.of(target);
             Affinity affinity = existing == null || target == null ? Affinity.BLOB : existing.affinity(target);
-            columns.add(new FileColumn(name, target, affinity, kind, source.syntax()));
+            columns.add(new FileColumn(
+                    name, target, affinity, kind, source.syntax(), existing != null && existing.isForPostgresql()));
         }
     }
 

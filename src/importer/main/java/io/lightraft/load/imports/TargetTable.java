@@ -9,6 +9,7 @@ import io.lightraft.sql.schema.ClusterSchema;
 import io.lightraft.sql.schema.ForeignKey;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
+import io.lightraft.sql.schema.SqlDialect;
 import io.lightraft.sql.schema.TableColumn;
 import io.lightraft.sql.text.AsciiCase;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,6 +66,10 @@ record TargetTable(
 
     boolean isView() {
         return definition.type() == SchemaObject.Type.VIEW;
+    }
+
+    boolean isForPostgresql() {
+        return SqlDialect.ofTables(Stream.of(definition.sql())) == SqlDialect.POSTGRESQL;
     }
 
     boolean replacesOnConflict() {

@@ -113,6 +113,7 @@ public final class DatabaseCopy {
                 new ExpressionTranslator(dialect, options.zone()),
                 new DefaultTranslator(from, options.zone()),
                 names,
+                options.zone(),
                 report);
         RowCopier rows = new RowCopier(from, dialect, to, options, progress);
         forEach(catalog.parentsFirst(), schema::create);

@@ -3,6 +3,7 @@ package io.lightraft.load.source;
 import static io.lightraft.sql.text.Token.literal;
 import static io.lightraft.sql.text.Token.quoted;
 
+import io.lightraft.jdbc.text.FormCheck;
 import io.lightraft.load.source.SourceTable.Check;
 import io.lightraft.load.source.SourceTable.Column;
 import io.lightraft.load.source.SourceTable.Index;
@@ -13,6 +14,7 @@ import io.lightraft.sql.schema.SqlDialect;
 import io.lightraft.sql.text.Token;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -33,6 +35,7 @@ final class SchemaWriter {
     private final ExpressionTranslator expressions;
     private final DefaultTranslator defaults;
     private final ObjectNames objectNames;
+    private final ZoneId zone;
     private final Report report;
 
     /** The complete CREATE statements, by the tables' names. */
@@ -44,12 +47,14 @@ final class SchemaWriter {
             ExpressionTranslator expressions,
             DefaultTranslator defaults,
             ObjectNames objectNames,
+            ZoneId zone,
             Report report) {
         this.target = target;
         this.foreignKeys = foreignKeys;
         this.expressions = expressions;
         this.defaults = defaults;
         this.objectNames = objectNames;
+        this.zone = zone;
         this.report = report;
     }
 
@@ -76,7 +81,7 @@ final class SchemaWriter {
                 report.leaveOut(
                         table.name(), "the limits of the type of " + column.name() + " (some rows violate them)");
             }
-            parts.add(definition);
+            parts.add(definition + formCheck(table, column));
         }
         primaryKey(table).ifPresent(parts::add);
         parts.addAll(foreignKeys.constraints(table));
@@ -171,6 +176,14 @@ final class SchemaWriter {
                 "Lengths, ranges and enums are checks, named like \"title fits VARCHAR(20)\". To widen a column, use ALTER TABLE ... DROP CONSTRAINT.");
         return " CONSTRAINT " + quoted(column.name() + " fits " + limit.get().name()) + " CHECK("
                 + limitOf(column).orElseThrow() + ")";
+    }
+
+    /** The rows have been written in the driver's forms. SQLite itself keeps a generated key whole. */
+    private String formCheck(SourceTable table, Column column) {
+        return FormCheck.constraint(column.name(), column.type().declaration().name(), zone)
+                .filter(check -> !IdGenerators.isAutoincrement(table, column))
+                .map(check -> " " + check)
+                .orElse("");
     }
 
     private static String createTable(SourceTable table, List<String> parts) {

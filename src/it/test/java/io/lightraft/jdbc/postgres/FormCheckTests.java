@@ -1,0 +1,247 @@
+package io.lightraft.jdbc.postgres;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.lightraft.Seeds;
+import io.lightraft.cluster.fixture.HttpSql;
+import io.lightraft.jdbc.OneNode;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.sql.Timestamp;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Random;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A column of {@code postgresql-15} takes from any client what a driver would store in it, and nothing else. */
+class FormCheckTests {
+
+    private static final String OPTION = "?compatibility=postgresql-15";
+
+    private OneNode node;
+    private Connection application;
+    private HttpSql operator;
+
+    @BeforeEach
+    void connect() throws SQLException {
+        node = OneNode.shared();
+        application = node.connect(OPTION);
+        operator = new HttpSql(node.httpPort);
+    }
+
+    @AfterEach
+    void close() throws SQLException {
+        application.close();
+        node.close();
+    }
+
+    private static void run(Connection connection, String sql) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    private String errorOf(String sql) throws IOException {
+        return operator.execute("30s", sql).json().at("/results/0/error").asString("");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            int            | whole number | 7; '7'; 7.0                        | 7.5; '7.5'
+            bigint         | whole number | 9223372036854775807                | 0.1
+            numeric(12, 2) | 2 places     | 39.66; '0.10'; -5; 9999999999.99   | 39.6627; 0.1 + 0.2; 0.001
+            numeric(25, 2) | 2 places     | -9223372036854775808; 1e20         | 1234567890.125
+            numeric(5)     | 0 places     | 12                                 | 1.5
+            numeric        | a number     | 1; 0.123456; 'NaN'                 | '1,5'; ''; x'01'
+            float8         | a number     | 0.1; 9e999; '-Infinity'            | 'much'
+            date           | 2026-12-22   | '2024-02-29'; '0001-01-01'; 'infinity'; CURRENT_DATE \
+            | '01.02.2026'; '2026-2-1'; '2026-02-29'; '2026-02-01 00:00'; 'now'; ''; 20260201; 2461000.5
+            time           | 10:11:12.345 | '09:30:00.000'; '24:00:00'; '09:30:00.000001'; '09:30:00.000+02:00'; CURRENT_TIME \
+            | '9:30'; '09:30'; '25:00:00'; '09:30:00.5'; '09:30:00 pm'; '09:30:00.000 Z!'; 930
+            timestamptz    | 10:11:12.345 | '2026-03-01 10:00:00.000'; '2026-03-01 10:00:00.123456789'; '-infinity'; CURRENT_TIMESTAMP \
+            | '2026-03-01T10:00:00.000'; '2026-03-01 10:00:00Z'; '2026-03-01 10:00:00.000+01:00'; '2026-03-01'; 1772359200000
+            timestamp      | 10:11:12.345 | '2026-03-01 10:00:00.0001' \
+            | '2026-03-01 10:00'; '2026-03-01 10:00:00.5'; '2026-03-01 10:00:00.500000'; '2026-02-30 10:00:00.000'; '2026-03-01 24:00:00.000'
+            uuid           | lower case   | 'a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11'; uuid4() \
+            | 'A0EEBC99-9C0B-4EF8-BB6D-6BB9BD380A11'; 'a0eebc999c0b4ef8bb6d6bb9bd380a11'; 'a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a1g'; randomblob(16)
+            """)
+    void takesOnlyValuesInItsForm(String type, String form, String taken, String refused) throws Exception {
+        run(application, "CREATE TABLE t(v " + type + ")");
+
+        for (String value : (taken + "; NULL").split(";")) {
+            assertThat(errorOf("INSERT INTO t VALUES(" + value + ")")).as(value).isEmpty();
+        }
+        for (String value : refused.split(";")) {
+            assertThat(errorOf("UPDATE t SET v = " + value)).as(value).contains("v must be", form);
+        }
+    }
+
+    @Test
+    void aByteaTakesNoText() throws Exception {
+        run(application, "CREATE TABLE t(v bytea)");
+
+        assertThat(errorOf("INSERT INTO t VALUES(x''), (NULL)")).isEmpty();
+        assertThat(errorOf("UPDATE t SET v = 'x00ff'")).contains("v fits BYTEA");
+    }
+
+    static long[] seeds() {
+        return Seeds.upTo(30);
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void takesAllThatThisDriverWrites(long seed) throws Exception {
+        String options = createTable(seed);
+        try (Connection writer = node.connect(options)) {
+            writer.setAutoCommit(false);
+            writeRandomRows(writer, new Random(seed));
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void takesAllThatTheLastReleasesDriverWrites(long seed) throws Exception {
+        String options = createTable(seed);
+        try (LastRelease last = new LastRelease();
+                Connection writer = last.connect(node.url + options)) {
+            writeRandomRows(writer, new Random(seed));
+            run(writer, "ALTER TABLE t ALTER day TYPE text, ALTER amount TYPE numeric(19, 4)");
+            run(writer, "UPDATE t SET day = 'any', amount = 0.1234");
+        }
+    }
+
+    /** Returns the options of its URL. */
+    private String createTable(long seed) throws SQLException {
+        String options = OPTION + "&zone="
+                + List.of("UTC", "Europe/London", "America/New_York").get(Math.floorMod(seed, 3));
+        try (Connection creator = node.connect(options)) {
+            run(creator, """
+                    CREATE TABLE t(n int, amount numeric(19, 2), rate numeric(38, 12), token uuid, day date, clock time,
+                      zoned timetz, wall timestamp(3), moment timestamptz)""");
+        }
+        return options;
+    }
+
+    private static void writeRandomRows(Connection writer, Random random) throws SQLException {
+        List<Instant> repeatedHours =
+                List.of(Instant.parse("2026-10-25T01:30:00Z"), Instant.parse("2026-11-01T06:30:00Z"));
+        try (PreparedStatement insert = writer.prepareStatement("INSERT INTO t VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)")) {
+            for (int row = 0; row < 50; row++) {
+                int unit = (int) Math.pow(10, random.nextInt(10));
+                Instant instant = (row < 2
+                                ? repeatedHours.get(row)
+                                : Instant.ofEpochSecond(random.nextLong(4_000_000_000L)))
+                        .plusNanos(random.nextInt(1_000_000_000) / unit * unit);
+                OffsetDateTime zoned = instant.atOffset(ZoneOffset.ofHours(random.nextInt(-3, 4)));
+                LocalDateTime wall = zoned.toLocalDateTime();
+                List<Object> values = List.of(
+                        BigDecimal.valueOf(random.nextInt(100_000), 2),
+                        BigDecimal.valueOf(
+                                random.nextLong(-999_999_999_999_999L, 1_000_000_000_000_000L) / unit, 2 + row % 3),
+                        BigDecimal.valueOf(random.nextInt(), random.nextInt(15)),
+                        new UUID(random.nextLong(), random.nextLong()),
+                        random.nextBoolean() ? wall.toLocalDate() : wall,
+                        wall.toLocalTime(),
+                        zoned.toOffsetTime(),
+                        random.nextBoolean() ? wall : wall.toLocalDate(),
+                        random.nextBoolean() ? zoned : Timestamp.from(instant));
+                for (int i = 0; i < values.size(); i++) {
+                    insert.setObject(i + 1, values.get(i));
+                }
+                insert.executeUpdate();
+                run(
+                        writer,
+                        "INSERT INTO t(amount, rate, wall) VALUES (%s, %s, '%s')"
+                                .formatted(values.get(1), ((BigDecimal) values.get(2)).toPlainString(), wall));
+            }
+        }
+        run(
+                writer,
+                "UPDATE t SET n = n * 1.07, amount = amount * 0.19 + 0.1, rate = round(rate / 7, 3), day = wall, clock = wall");
+        run(writer, "UPDATE t SET wall = day + INTERVAL '90 minutes'");
+        run(writer, "INSERT INTO t SELECT * FROM t");
+        writer.commit();
+    }
+
+    @Test
+    void theErrorNamesAColumnAsItIsCalledNow() throws Exception {
+        run(application, "CREATE TABLE t(length int, date date, due date); INSERT INTO t DEFAULT VALUES");
+        run(application, "ALTER TABLE t RENAME due TO paid; ALTER TABLE t ADD due date");
+
+        assertThat(errorOf("UPDATE t SET paid = 'x'")).contains("paid must be a date");
+        assertThat(errorOf("UPDATE t SET due = 'x'")).contains("due must be a date");
+
+        run(application, "ALTER TABLE t DROP date; ALTER TABLE t ALTER paid TYPE text");
+        assertThat(errorOf("UPDATE t SET paid = 'x'")).isEmpty();
+    }
+
+    @Test
+    void aNewTypeBringsItsForm() throws Exception {
+        run(application, "CREATE TABLE t(token text, price numeric(8, 2))");
+        run(
+                application,
+                "ALTER TABLE t ALTER token TYPE uuid USING token::uuid; ALTER TABLE t ALTER price TYPE numeric(12, 2)");
+
+        assertThat(errorOf("INSERT INTO t(token) VALUES('x')")).contains("token must be");
+        assertThat(errorOf("INSERT INTO t(price) VALUES(0.001)")).contains("price must be", "NUMERIC(12, 2)");
+    }
+
+    @Test
+    void anEarlierColumnIsWidenedWhateverItHolds() throws Exception {
+        operator.run("CREATE TABLE t(price NUMERIC(8, 2))", "INSERT INTO t VALUES(0.001)");
+
+        run(application, "ALTER TABLE t ALTER price TYPE numeric(12, 2)");
+
+        assertThat(operator.rows("SELECT price FROM t")).containsExactly("0.001");
+    }
+
+    @Test
+    void aTriggerRoundsWhatItStores() throws Exception {
+        run(application, """
+                CREATE TABLE payment(amount numeric(8, 2));
+                CREATE TABLE account(balance numeric(8, 2));
+                CREATE TABLE tax(due numeric(8, 2));
+                INSERT INTO account VALUES (0.10);
+                CREATE TRIGGER paid AFTER INSERT ON payment BEGIN
+                  UPDATE account SET balance = balance + NEW.amount;
+                  INSERT INTO tax SELECT NEW.amount * 0.19;
+                END;
+                INSERT INTO payment VALUES (0.20)""");
+
+        assertThat(operator.rows("SELECT balance, due FROM account, tax")).containsExactly("0.3|0.04");
+        assertThatThrownBy(() -> run(application, "ALTER TABLE tax ALTER due TYPE numeric(8, 4)"))
+                .hasMessageContaining("the trigger paid");
+    }
+
+    @Test
+    void anImportConvertsRoundsOrRefuses() throws Exception {
+        run(application, "CREATE TABLE t(n int, price numeric(8, 2), starts timestamp, token uuid, due date)");
+        String token = "A0EEBC99-9C0B-4EF8-BB6D-6BB9BD380A11";
+
+        String report = operator.post(
+                        "/db/import?table=t", "n,price,starts,token\n1,39.6627,2026-03-01," + token + "\n2,2.675,,\n")
+                .text();
+
+        assertThat(report).contains("rounded to its scale: line 2");
+        assertThat(operator.rows("SELECT price, starts || '', token = lower('" + token + "') FROM t WHERE n = 1"))
+                .containsExactly("39.66|2026-03-01 00:00:00.000|1");
+        assertThat(operator.rows("SELECT price FROM t WHERE n = 2")).containsExactly("2.68");
+        assertThat(operator.post("/db/import?table=t", "n,due\n3,2026-02-01\n4,01.02.2026\n")
+                        .text())
+                .contains("line 3", "due must be a date", "Nothing was imported");
+    }
+}
