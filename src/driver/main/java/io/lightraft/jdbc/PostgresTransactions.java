@@ -36,7 +36,7 @@ final class PostgresTransactions {
     /** The transaction of the program's last statement. A COMMIT that fails has ended it, and aborts no other. */
     private volatile long ofLastStatement;
 
-    /** @param beforeRollback gets the number of a transaction whose rows are about to be undone, or have just been */
+    /** @param beforeRollback gets the number of a transaction that is about to roll back to a savepoint */
     PostgresTransactions(DriverSession session, LongConsumer beforeRollback) {
         this.beforeRollback = beforeRollback;
         this.session = session;
@@ -92,18 +92,15 @@ final class PostgresTransactions {
             rollback();
             throw aborted("The transaction was rolled back, because one of its statements had failed.", cause.get());
         }
-        long number = transaction.number();
         try {
             session.commit();
         } catch (SQLException e) {
-            beforeRollback.accept(number);
             session.rollback(); // a transaction that was lost has not ended yet
             throw e;
         }
     }
 
     void rollback() {
-        beforeRollback.accept(transaction.number());
         session.rollback();
     }
 

@@ -326,18 +326,17 @@ public final class Compatibility {
     public void changedRows(ParsedSql sql, @Nullable Long rowid, Session session) {
         Insert insert = sql.insert();
         if (insert != null) {
-            sequenceUse.inserted(
-                    insert.table(),
-                    rowid == null || insert.mayUpdate() ? OptionalLong.empty() : OptionalLong.of(rowid));
-            if (rowid != null && !insert.mayUpdate() && !session.isAutoCommitting()) {
-                sequenceUse.keys.inserted(insert.table(), sql, rowid, session.transactionNumber());
+            OptionalLong key = rowid == null || insert.mayUpdate() ? OptionalLong.empty() : OptionalLong.of(rowid);
+            sequenceUse.inserted(insert.table(), key);
+            if (!session.isAutoCommitting()) {
+                sequenceUse.keys.inserted(insert.table(), sql, key, session.transactionNumber());
             }
         } else if (sql.firstWord().equals("UPDATE") && !session.isAutoCommitting()) {
             sql.tables().forEach(table -> sequenceUse.updated(table, session));
         }
     }
 
-    /** Keeps the serial keys of the transaction with this number from being given again, although it doesn't commit. */
+    /** Keeps the serial keys of the transaction with this number from being given again after a ROLLBACK TO. */
     public void spendKeys(long transaction, Session session) throws SQLException {
         sequenceUse.keys.spend(transaction, cache, session);
     }

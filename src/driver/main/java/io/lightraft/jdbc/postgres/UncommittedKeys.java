@@ -18,16 +18,18 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The keys of the rows that a connection's transaction has inserted. AUTOINCREMENT counts within the transaction, so a
- * rollback would free keys that the program has seen.
+ * rollback would free keys that the program has seen. The leader prevents that when a transaction ends, and this class when it
+ * rolls back to a savepoint.
  */
 final class UncommittedKeys {
 
-    private record Last(String table, ParsedSql insert, long key, long transaction) {}
+    /** @param key empty after an upsert, whose rowid may be that of an earlier statement */
+    private record Last(String table, ParsedSql insert, OptionalLong key, long transaction) {}
 
     /** By the table's name in upper case. */
     private final Map<String, Last> tables = new ConcurrentHashMap<>();
 
-    void inserted(String table, ParsedSql insert, long key, long transaction) {
+    void inserted(String table, ParsedSql insert, OptionalLong key, long transaction) {
         tables.put(SqlNames.upper(table), new Last(table, insert, key, transaction));
     }
 
@@ -37,10 +39,10 @@ final class UncommittedKeys {
 
     OptionalLong lastIn(String table, long transaction) {
         Last last = tables.get(SqlNames.upper(table));
-        return last != null && last.transaction == transaction ? OptionalLong.of(last.key) : OptionalLong.empty();
+        return last != null && last.transaction == transaction ? last.key : OptionalLong.empty();
     }
 
-    /** Commits the counters of a transaction that is rolled back. */
+    /** Commits the counters of a transaction that is about to roll back to a savepoint. */
     void spend(long transaction, TableKeys cache, Compatibility.Session session) throws SQLException {
         List<Last> inserts = tables.values().stream()
                 .filter(last -> last.transaction == transaction)
@@ -52,10 +54,17 @@ final class UncommittedKeys {
                 outside.get()
                         .run(
                                 "UPDATE sqlite_sequence SET seq = ?1 WHERE name = ?2 COLLATE NOCASE AND seq < ?1",
-                                last.key,
+                                last.key.isPresent() ? last.key.getAsLong() : counterOf(last.table, session),
                                 last.table);
             }
         }
+    }
+
+    /** Returns a table's counter as the transaction sees it. */
+    private static long counterOf(String table, Compatibility.Session session) throws SQLException {
+        return Long.parseLong(new Schema(session)
+                .names("SELECT coalesce(max(seq), 0) FROM sqlite_sequence WHERE name = ? COLLATE NOCASE", table)
+                .get(0));
     }
 
     /** A key that the program has supplied doesn't move the sequence. */

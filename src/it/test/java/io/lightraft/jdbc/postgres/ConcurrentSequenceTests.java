@@ -172,6 +172,7 @@ class ConcurrentSequenceTests {
             strings = {
                 "INSERT INTO parent(name) VALUES('x') RETURNING id",
                 "INSERT INTO parent VALUES(DEFAULT, 'x') RETURNING id",
+                "INSERT INTO parent(name) VALUES('x') ON CONFLICT (id) DO UPDATE SET name = 'y' RETURNING id",
                 "INSERT INTO ticket(name) VALUES('x') RETURNING number",
                 "SELECT nextval('ticket_number_seq')"
             })
@@ -188,6 +189,52 @@ class ConcurrentSequenceTests {
         drawn.add(on(second).queryForObject(draw, Long.class));
 
         assertThat(drawn).containsExactly(1L, 2L, 3L, 4L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "ON CONFLICT (id) DO UPDATE SET name = 'y'"})
+    void theRollbackOfASerializableTransactionFreesNoKey(String upsert) throws SQLException {
+        first.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
+        first.setAutoCommit(false);
+        String draw = "INSERT INTO parent(name) VALUES('x') " + upsert + " RETURNING id";
+        long seen = on(first).queryForObject(draw, Long.class);
+
+        first.rollback();
+
+        assertThat(on(second).queryForObject(draw, Long.class)).isGreaterThan(seen);
+    }
+
+    @Test
+    void aConnectionThatEndsWithoutARollbackFreesNoKey() throws SQLException {
+        first.setAutoCommit(false);
+        on(first).update("INSERT INTO parent(name) VALUES('a'), ('b')");
+        on(first).update("INSERT INTO child(parent) VALUES(2)");
+        on(first).update("INSERT INTO ticket(name) VALUES('locked')");
+
+        first.abort(Runnable::run);
+        on(second).update("INSERT INTO ticket(name) VALUES('locked')"); // waits until the leader has noticed
+
+        assertThat(on(second).queryForObject("INSERT INTO parent(name) VALUES('c') RETURNING id", Long.class))
+                .isEqualTo(3);
+        assertThat(value(second, "nextval('child_id_seq')")).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "TRUNCATE parent, child RESTART IDENTITY",
+                "SELECT setval('parent_id_seq', 1, false)",
+                "DROP TABLE parent CASCADE; CREATE TABLE parent(id serial PRIMARY KEY, name text)"
+            })
+    void aSequenceCanBeRestartedRightAfterARollback(String restart) {
+        for (int i = 0; i < 10; i++) {
+            on(first).execute("BEGIN");
+            on(first).update("INSERT INTO parent(name) VALUES('a'), ('b')");
+            on(first).execute("ROLLBACK");
+            on(first).execute(restart);
+
+            assertThat(value(first, "nextval('parent_id_seq')")).isOne();
+        }
     }
 
     @Test

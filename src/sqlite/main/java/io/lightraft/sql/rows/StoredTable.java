@@ -50,6 +50,7 @@ public final class StoredTable {
     private final TableDefinition definition;
     private final Optional<FullTextTable> fullText;
     private final boolean hasAutoincrement;
+    private final boolean hasSerialKey;
     private final boolean isSequence;
     private final List<String> terms = new ArrayList<>();
     private final List<String> collations = new ArrayList<>();
@@ -97,6 +98,7 @@ public final class StoredTable {
         this.definition = definition;
         this.fullText = fullText;
         hasAutoincrement = definition.hasAutoincrement();
+        hasSerialKey = definition.hasSerialKey();
         addKey();
         definition.columns().stream()
                 .filter(column -> column.kind() != TableColumn.Kind.VIRTUAL)
@@ -244,6 +246,11 @@ public final class StoredTable {
 
     public boolean hasAutoincrement() {
         return hasAutoincrement;
+    }
+
+    /** See {@link TableDefinition#hasSerialKey}. */
+    public boolean hasSerialKey() {
+        return hasSerialKey;
     }
 
     public boolean isSequence() {

@@ -60,6 +60,15 @@ public record TableDefinition(
         return rowidColumn() == null ? rowidNames().stream().findFirst().orElse(null) : null;
     }
 
+    /**
+     * Whether its AUTOINCREMENT stands for a sequence of PostgreSQL's, which a rollback doesn't set back. The JDBC driver
+     * names that sequence in the key's default.
+     */
+    public boolean hasSerialKey() {
+        TableColumn rowid = rowidColumn();
+        return rowid != null && String.valueOf(rowid.declaredDefault()).startsWith("'nextval(") && hasAutoincrement();
+    }
+
     public boolean hasAutoincrement() {
         return hasAutoincrement(sql);
     }

@@ -25,6 +25,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -56,6 +57,10 @@ final class Differences implements AutoCloseable {
     private final Set<String> withInsertions = new TreeSet<>();
     private final Set<String> withRemovals = new TreeSet<>();
     private final Map<String, Long> highestRowids = new HashMap<>(2);
+
+    /** The tables with a serial key in which SQLite has chosen a rowid, as the schema spells them. */
+    private final Set<String> serial = new HashSet<>(0);
+
     private final OwnLocks own = new OwnLocks();
     private final LockSet otherRows = new LockSet();
     private final LockSet newKeys = new LockSet();
@@ -80,6 +85,9 @@ final class Differences implements AutoCloseable {
     /** Notes that SQLite chooses a rowid. */
     void noteGeneratedRowid(StoredTable table) {
         generatesOwnRowids |= isOwn(table);
+        if (table.hasSerialKey()) {
+            serial.add(table.name());
+        }
     }
 
     private boolean isOwn(StoredTable table) {
@@ -266,7 +274,10 @@ final class Differences implements AutoCloseable {
 
     ChangedRows finish() throws IOException {
         later.read(0, later.size()).transferTo(out);
-        return new ChangedRows(tables, withInsertions, withRemovals, highestRowids, own, otherRows, newKeys, draw());
+        Map<String, Long> serialKeys = new HashMap<>(highestRowids);
+        serialKeys.keySet().retainAll(serial);
+        return new ChangedRows(
+                tables, withInsertions, withRemovals, highestRowids, serialKeys, own, otherRows, newKeys, draw());
     }
 
     private Optional<ChangedRows.Draw> draw() {

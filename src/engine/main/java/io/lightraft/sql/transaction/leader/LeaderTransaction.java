@@ -151,11 +151,11 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
         if (from instanceof Connected before && !holds(to, before.connection())) {
             before.connection().close();
         }
-        if (to instanceof Ended) {
+        if (to instanceof Ended end) {
             TransactionRecord recorded = Objects.requireNonNull(record);
             record = null;
             releaseHeap();
-            recorded.rowids().release();
+            new SequenceDraw(this, leader).releaseRowids(recorded, end.ending().reason() == EndReason.COMMITTED);
             recorded.close();
             locker.close();
             closePages();

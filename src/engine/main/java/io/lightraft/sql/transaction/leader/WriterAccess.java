@@ -84,6 +84,8 @@ record WriterAccess(LeaderTransaction transaction, LeaderServices leader, Freshn
     private void takeLock(Escalate reason, LeaderTransaction.Replay replay, RequestDeadline deadline)
             throws SQLException, TransactionLost, TransactionEndedException {
         long startNanos = leader.time().nanoTime();
+        // The lock could overtake the entry of an earlier rollback, which would then undo the restart of a sequence.
+        transaction.await(WaitReason.WRITE_LOCK, transaction.record().rowids().keysBeingSpent(), deadline.remaining());
         CompletableFuture<WriteLock<List<StatementResult>>> granted =
                 leader.replicator().lockWrites(deadline.remaining());
         try {

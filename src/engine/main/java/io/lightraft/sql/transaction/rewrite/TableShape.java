@@ -36,6 +36,7 @@ public final class TableShape {
     private final String rowQuery;
 
     private final String lastRowidQuery;
+    private final boolean hasSerialKey;
 
     TableShape(SchemaObject object, TableDefinition definition, boolean isTemporary) {
         this.isTemporary = isTemporary;
@@ -66,6 +67,7 @@ public final class TableShape {
                 storedColumns().stream().map(Token::quoted).collect(Collectors.joining(", ", "SELECT ", " FROM main."))
                         + Token.quoted(name) + " WHERE " + keyCondition();
         lastRowidQuery = lastRowidQuery(definition, rowid);
+        hasSerialKey = definition.hasSerialKey();
     }
 
     /** Returns a virtual table's own name for its rowid. */
@@ -92,6 +94,11 @@ public final class TableShape {
 
     public String name() {
         return name;
+    }
+
+    /** See {@link TableDefinition#hasSerialKey}. */
+    public boolean hasSerialKey() {
+        return hasSerialKey;
     }
 
     public TableDefinition definition() {

@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +21,10 @@ public final class RowidReservations {
 
     /** By the table's name as the schema spells it, and by their first rowids. Tables without reservations are absent. */
     private final Map<String, NavigableMap<Long, Range>> tables = new ConcurrentHashMap<>();
+
+    /** Completes when the serial keys of all transactions that have been rolled back so far are committed, or given up. */
+    private final AtomicReference<CompletableFuture<?>> spending =
+            new AtomicReference<>(CompletableFuture.completedFuture(null));
 
     /** Consecutive rowids of one transaction. */
     private static final class Range {
@@ -110,6 +116,15 @@ public final class RowidReservations {
     private static @Nullable Range floor(NavigableMap<Long, Range> ranges, long rowid) {
         Map.Entry<Long, Range> entry = ranges.floorEntry(rowid);
         return entry == null ? null : entry.getValue();
+    }
+
+    /** @param spent never fails */
+    void addSpending(CompletableFuture<?> spent) {
+        spending.updateAndGet(earlier -> CompletableFuture.allOf(earlier, spent));
+    }
+
+    CompletableFuture<?> spending() {
+        return spending.get();
     }
 
     boolean isEmpty() {

@@ -6,16 +6,21 @@ import io.lightraft.sql.transaction.lock.LockMode;
 import io.lightraft.sql.transaction.lock.LockSet;
 import io.lightraft.sql.transaction.lock.RowLocks;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** The reserved rowids of one transaction. Used by one thread at a time, except for {@link #release}. */
+/** The reserved rowids of one transaction. Used by one thread at a time, except for {@link #release} and {@link #serialKeys}. */
 public final class TransactionRowids {
     private final RowidReservations.Owner owner;
     private final RowidReservations reservations;
     /** The tables in which SQLite may have chosen rowids. */
     private final Set<String> insertedInto = new HashSet<>();
+
+    private final Map<String, Long> serialKeys = new ConcurrentHashMap<>(0);
 
     public TransactionRowids(RowidReservations reservations) {
         this(reservations, (table, rowid) -> true);
@@ -69,9 +74,33 @@ public final class TransactionRowids {
         owner.reserve(table, rowid);
     }
 
+    /** Notes a key that its client may have seen, and that no other row may get. */
+    public void noteSerialKey(String table, long key) {
+        serialKeys.merge(table, key, Math::max);
+    }
+
+    /** Returns the highest key of {@link #noteSerialKey} for each table. */
+    public Map<String, Long> serialKeys() {
+        return Map.copyOf(serialKeys);
+    }
+
     /** Notes a table for {@link #markCommitting}. */
     public void insertedWithLock(String table) {
         insertedInto.add(table);
+    }
+
+    /** Keeps its serial keys reserved until an entry has committed their counters, or has failed. */
+    public void releaseAfter(CompletableFuture<?> entry) {
+        serialKeys.forEach(owner::reserve); // with the write lock it has reserved none
+        reservations.addSpending(entry.handle((results, failure) -> {
+            release();
+            return true;
+        }));
+    }
+
+    /** Returns the end of all entries of {@link #releaseAfter} that are under way, of any transaction. */
+    public CompletableFuture<?> keysBeingSpent() {
+        return reservations.spending();
     }
 
     public void release() {

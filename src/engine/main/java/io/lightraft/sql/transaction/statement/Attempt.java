@@ -221,6 +221,9 @@ public final class Attempt {
         Execution run = record.write(
                 connection, now(choice.map(GeneratedRowids.Choice::statement).orElse(statement)));
         choice.ifPresent(chosen -> rowids.ran(chosen, run));
+        if (request.isInteractive()) {
+            rowids.noteSerialKeys(statement, request.text);
+        }
         record.setSessionCounts(run.after());
         keep(run, run.hasFailed() ? barrier() : Footprint.ofRows(tables()));
         return new Done(run.result());

@@ -66,6 +66,16 @@ public record GeneratedRowids(TransactionRecord record, TransactionConnection co
         }
     }
 
+    /** Notes the serial keys that a statement has just generated. */
+    void noteSerialKeys(Statement statement, SqlText text) throws SQLException {
+        Optional<TableShape> table = insertOf(statement, text)
+                .map(insert -> insert.numbering.table())
+                .filter(TableShape::hasSerialKey);
+        if (table.isPresent()) {
+            record.rowids().noteSerialKey(table.get().definition().name(), lastRowid(table.get()));
+        }
+    }
+
     /** Reserves the rowids that SQLite chose under the write lock, and writes them into their INSERTs. */
     public void keepForReplays() throws SQLException {
         if (record.locksRows()) {

@@ -193,6 +193,9 @@ final class RowWrite {
         }
         rows.locks().forEach(locks::hold);
         rows.highestRowids().forEach(record.rowids()::reserve);
+        if (attempt.request.isInteractive()) {
+            rows.serialKeys().forEach(record.rowids()::noteSerialKey);
+        }
         record.setSessionCounts(run.after());
         attempt.keepRows(run, changes, rows);
         return rows.draw()

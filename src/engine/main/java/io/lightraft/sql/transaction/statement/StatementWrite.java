@@ -83,6 +83,9 @@ record StatementWrite(Attempt attempt, Statement statement) {
         if (hasChangedSchema) {
             record.changeDefinitions();
         }
+        if (attempt.request.isInteractive()) {
+            new GeneratedRowids(record, connection).noteSerialKeys(statement, attempt.request.text());
+        }
         keep(run);
         return new Outcome.Done(run.result());
     }
