@@ -232,7 +232,7 @@ class ArchitectureTests {
                 .whereLayer("stats")
                 .mayOnlyAccessLayers("text")
                 .whereLayer("function")
-                .mayOnlyAccessLayers("command")
+                .mayOnlyAccessLayers("command", "text")
                 .whereLayer("connection")
                 .mayOnlyAccessLayers("command", "text", "function")
                 .whereLayer("schema")

@@ -31,7 +31,7 @@ record Attribution(Kind kind, String written) {
     private static final int MAX_CACHED_CHARS = 16 << 10;
     private static final long MAX_CACHE_CHARS = 2 << 20;
 
-    private static final Pattern SCHEMA_COMMENT = Pattern.compile(" /\\*schema [^/]*\\*/");
+    private static final Pattern SCHEMA_COMMENT = Pattern.compile("( /\\*(schema|zone) [^/]*\\*/)+");
 
     private record Key(Attribution attribution, String sql) {}
 

@@ -6,6 +6,7 @@ import io.lightraft.jdbc.hrana.Deadline;
 import io.lightraft.jdbc.hrana.ReplyReader;
 import io.lightraft.jdbc.hrana.Step;
 import io.lightraft.jdbc.keys.TableKeys;
+import io.lightraft.jdbc.postgres.Compatibility;
 import io.lightraft.jdbc.resend.Risk;
 import io.lightraft.jdbc.text.LockingClause;
 import io.lightraft.jdbc.text.ParsedSql;
@@ -43,6 +44,10 @@ final class DriverSession {
     private final LeaseRenewal lease;
     private final boolean keepsLockingClauses;
     private final boolean readsAreCurrent;
+
+    /** Whether a read-only transaction has begun as an ordinary one, only so that {@code now()} stands still. */
+    private boolean refusesWrites;
+
     private int timeoutMillis;
     private volatile boolean closed;
 
@@ -52,6 +57,7 @@ final class DriverSession {
         tableKeys = new TableKeys(url.cluster().hosts());
         modes = new TransactionModes(sender.isolation(), sender::setIsolation);
         transaction = new Transaction(() -> {
+            refusesWrites = false;
             tableKeys.transactionEnded();
             modes.transactionEnded();
         });
@@ -118,13 +124,17 @@ final class DriverSession {
         boolean readOnly = isReadOnly();
         if (kind != SqlKind.LOCKING_READ || keepsLockingClauses) {
             // BEGIN READONLY would keep one snapshot, where READ COMMITTED promises each query its own.
-            boolean standsAlone = kind == SqlKind.READ && readOnly && isReadCommitted() && readsAreCurrent;
+            boolean standsAlone = needsNoSnapshot(kind) && !Compatibility.needsTransactionStart(statement.parsed());
             return execute(statement, kind, rows, call, !autoCommit && !standsAlone);
         }
         // A read-only connection has nothing to protect, and Spring Data makes one for a finder with @Lock.
         return readOnly
                 ? execute(statement.withoutLock(), SqlKind.READ, rows, call, !autoCommit)
                 : execute(statement, kind, rows, call, !autoCommit);
+    }
+
+    private boolean needsNoSnapshot(SqlKind kind) {
+        return kind == SqlKind.READ && isReadOnly() && isReadCommitted() && readsAreCurrent;
     }
 
     /** @param begins whether to begin a transaction if none is open */
@@ -188,7 +198,8 @@ final class DriverSession {
 
     /** Sends BEGIN together with the steps, and returns the reply, positioned at the first of those steps. */
     ReplyReader begin(List<Step> steps, ParsedSql firstSql, Call call) throws SQLException {
-        return starter.begin(steps, firstSql, isReadOnly(), call);
+        refusesWrites = steps.size() == 1 && needsNoSnapshot(firstSql.kind());
+        return starter.begin(steps, firstSql, isReadOnly() && !refusesWrites, call);
     }
 
     /**
@@ -200,6 +211,10 @@ final class DriverSession {
             throw Errors.connectionClosed();
         }
         throwIfTransactionLost();
+        if (refusesWrites && isReadOnly() && kind.isWriteOrLock()) {
+            throw new SQLException(
+                    "Cannot write or lock rows in a read-only transaction.", SqlStates.READ_ONLY_TRANSACTION);
+        }
         unread.freeStream(transaction.isOpen());
         throwIfTransactionLost(); // the stream may have broken meanwhile
         deferredCommit.statementFollows();

@@ -177,7 +177,7 @@ class SentSqlTests {
     }
 
     private void noteStatement(Map<?, ?> statement) {
-        String sql = WrittenSql.withoutNote((String) statement.get("sql"));
+        String sql = WrittenSql.withoutNote((String) statement.get("sql")).replaceFirst(" /\\*zone [^/]*\\*/", "");
         if (DATA_STATEMENT.matcher(sql).matches() && !LOOKUP.matcher(sql).matches()) {
             // The checksums would repeat each change of a definition in all statements.
             note("sends", sql.replaceAll("(?<==)\\p{XDigit}+(?= [^*']*\\*/)", ""));

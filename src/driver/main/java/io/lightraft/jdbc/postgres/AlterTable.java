@@ -454,7 +454,7 @@ final class AlterTable {
         TableEdit edit = edit();
         CreateTable before = change().before;
         DataType oldType = DataType.ofStored(column);
-        String values = tables.casts.convert(tables.expression(using, before), type);
+        String values = tables.casts.convert(tables.newValue(using, before), type);
         edit.conversions.put(
                 column.name(),
                 type.equals(DataType.JSONB)
@@ -469,7 +469,7 @@ final class AlterTable {
             Value old = new Value(column.defaultValue(), oldType);
             boolean isComputedTime =
                     oldType.isTemporal() && type.isTemporal() && old.sql().matches("(?is)\\(.*|CURRENT_\\w+");
-            String value = isComputedTime ? tables.casts.convert(old, type) : old.sql();
+            String value = isComputedTime ? tables.castsOfDefaults().convert(old, type) : old.sql();
             edit.setType(column, type);
             if (column.has("DEFAULT")) {
                 edit.setDefault(column, type, value);

@@ -44,17 +44,26 @@ final class Casts {
 
     final DateTimes dateTimes;
 
+    final TimeCasts times;
+
+    /** Creates the casts of a statement. */
     Casts(DateTimes dateTimes) {
+        this(dateTimes, Zones.ofStatement(dateTimes));
+    }
+
+    private Casts(DateTimes dateTimes, Zones zones) {
         this.dateTimes = dateTimes;
+        times = new TimeCasts(zones);
+    }
+
+    /** Returns those of a definition; see {@link Zones#in}. */
+    Casts in(Zones.Place definition, boolean nodesKnowZones) {
+        return new Casts(dateTimes, times.zones().in(definition, nodesKnowZones));
     }
 
     /** Returns the offset of the stored timestamps, unless it changes with the seasons. */
     Optional<ZoneOffset> fixedOffset() {
         return dateTimes.zone().normalized() instanceof ZoneOffset offset ? Optional.of(offset) : Optional.empty();
-    }
-
-    boolean storesUtc() {
-        return dateTimes.zone().normalized().equals(ZoneOffset.UTC);
     }
 
     /** Returns the SQL of an {@link #assignment}. */
@@ -173,6 +182,8 @@ final class Casts {
         if (to.isSingle() && !from.isSingle() && !value.isNull()) {
             Coercion toDouble = number(value).isPresent() ? Coercion.UNCHANGED : conversion(value, DataType.DOUBLE);
             return toDouble.equals(Coercion.UNCHANGED) ? single(value) : toDouble.then(Casts::toSingle);
+        } else if (times.computes(value, to)) {
+            return times.conversion(value, to);
         } else if (text.isPresent() && from.isInstant() && to.isTemporal()) { // the text is in the URL's zone
             return constant(inSession(text.get(), to), to);
         } else if (text.isPresent() && !(from.isTemporal() && to.is(Kind.TEXT, Kind.TIME))) {
@@ -181,18 +192,19 @@ final class Casts {
             return Coercion.UNCHANGED;
         } else if (value.isParameter() && to.is(Kind.TIME, Kind.TIMESTAMP, Kind.UUID, Kind.ARRAY)) {
             return Coercion.UNCHANGED; // see castValue
+        } else if (to.is(Kind.TEXT) && from.isInstant()) {
+            return new Coercion.Computed(instant -> times.text(instant, Zone.Form.TEXT));
         } else if (to.is(Kind.TEXT)) {
             return computed(value, Casts::toText);
+        } else if (from.is(Kind.TEXT, Kind.JSON, Kind.UNKNOWN) && to.is(Kind.TIME, Kind.TIMESTAMP)) {
+            Coercion rounding = times.conversion(Operand.of(to.unrounded()), to);
+            return computed(value, given -> parse(given, to)).then(rounding);
         } else if (from.is(Kind.TEXT, Kind.JSON, Kind.UNKNOWN)) {
             return to.is(Kind.JSON) ? Coercion.UNCHANGED : computed(value, given -> parse(given, to));
         } else if (to.isNumber() && (from.isNumber() || from.is(Kind.BOOLEAN))) {
             return computed(value, number -> toNumber(number, to));
         } else if (to.is(Kind.BOOLEAN) && from.is(Kind.INTEGER)) {
             return computed(value, number -> "(" + number.operand() + " <> 0)");
-        } else if (from.is(Kind.TIMESTAMP) && to.isTemporal()) {
-            return computed(value, moment -> "substr(" + moment.operand() + (to.is(Kind.DATE) ? ", 1, 10)" : ", 12)"));
-        } else if (from.is(Kind.DATE) && to.is(Kind.TIMESTAMP)) {
-            return computed(value, day -> "(" + day.operand() + " || " + quoted(MIDNIGHT) + ")");
         }
         throw unsupported(value, to);
     }
@@ -236,7 +248,7 @@ final class Casts {
         return switch (value.type().kind()) {
             case BOOLEAN ->
                 value.let(truth -> "CASE WHEN " + truth + " THEN 'true' WHEN NOT " + truth + " THEN 'false' END");
-            case TIME, TIMESTAMP -> "regexp_replace(" + once + ", '\\.0*\\z|(\\.\\d*[1-9])0+\\z', '\\1')";
+            case TIME, TIMESTAMP -> TimeCasts.withoutZeros(value.sql());
             case DECIMAL ->
                 size.hasScale()
                         ? value.let(number -> "CASE WHEN " + number + " NOT NULL THEN format('%." + size.scale()
@@ -302,19 +314,42 @@ final class Casts {
         if (!to.isNumber() && !to.isTemporal() && !to.is(Kind.BOOLEAN, Kind.UUID)) {
             throw unsupported(value, to);
         }
+        if (to.isInstant() && !times.zones().storesLocalTimesOf(times.zones().session())) {
+            return readInSession(value.fragment()).sql();
+        }
         Optional<ZoneOffset> zone = fixedOffset().filter(offset -> to.isInstant());
-        // Outside triggers SQLite can't raise an error, but it quotes a JSON path that is not valid.
         Fragment checked = value.fragment()
-                .let(text -> "CASE WHEN " + (zone.isPresent() ? isNoInstant(text) : isInvalid(text, to))
-                        + " THEN json_extract('{}', 'Cannot cast ' || " + text + " || ' to " + to.declared()
-                        + ". Correct that value') ELSE "
-                        + zone.map(offset -> readInstant(text, offset)).orElseGet(() -> read(text, to)) + " END");
+                .let(text -> checked(
+                        text,
+                        to,
+                        zone.isPresent() ? isNoInstant(text) : isInvalid(text, to),
+                        zone.map(offset -> readInstant(text, offset)).orElseGet(() -> read(text, to))));
         if (to.is(Kind.INTEGER) && value.type().is(Kind.TEXT)) {
             return "CAST(" + checked.sql() + " AS INTEGER)"; // only a value of unknown type may be a fraction
         }
         return to.is(Kind.INTEGER) || to.size().hasScale()
                 ? toNumber(new Value(checked, DataType.NUMERIC), to)
                 : checked.sql();
+    }
+
+    /** Outside triggers SQLite can't raise an error, but it quotes a JSON path that is not valid. */
+    private static String checked(String text, DataType type, String isInvalid, String value) {
+        return "CASE WHEN " + isInvalid + " THEN json_extract('{}', 'Cannot cast ' || " + text + " || ' to "
+                + type.declared() + ". Correct that value') ELSE " + value + " END";
+    }
+
+    /** Reads a text as an instant. Without an offset, it is a local time of the session. */
+    Fragment readInSession(Fragment given) throws SQLException {
+        Zones zones = times.zones();
+        return zones.fromUtc(Zones.let(given, text -> {
+            Fragment read = text.map(sql -> readInstant(sql, ZoneOffset.UTC));
+            String utc = "iif(%s REGEXP ':.*[Z+-]', %s, %s)"
+                    .formatted(
+                            text.sql(),
+                            read.sql(),
+                            zones.localToUtc(read, zones.session()).sql());
+            return checked(text.sql(), DataType.INSTANT, isNoInstant(text.sql()), utc);
+        }));
     }
 
     private static String isInvalid(String text, DataType type) {

@@ -7,7 +7,6 @@ import io.lightraft.jdbc.text.AssumedSchema;
 import io.lightraft.jdbc.text.Insert;
 import io.lightraft.jdbc.text.ParameterKind;
 import io.lightraft.jdbc.text.ParsedSql;
-import io.lightraft.jdbc.text.Pass;
 import io.lightraft.jdbc.text.TableColumn;
 import io.lightraft.jdbc.text.TypedSql;
 import io.lightraft.jdbc.value.CalendarTime;
@@ -20,8 +19,6 @@ import io.lightraft.jdbc.value.UuidForm;
 import java.math.BigDecimal;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
-import java.time.Instant;
-import java.time.ZoneOffset;
 import java.time.temporal.Temporal;
 import java.util.HashMap;
 import java.util.List;
@@ -88,8 +85,8 @@ public final class Compatibility {
     /**
      * See the fields of {@link DataStatement}.
      *
-     * @param assumed the {@link AssumedSchema#comment}
-     * @param sent the statement with that comment
+     * @param assumed the {@link AssumedSchema#comment} and the {@link ZoneComment}
+     * @param sent the statement with those comments
      */
     private record Rewritten(
             TypedSql statement,
@@ -98,12 +95,13 @@ public final class Compatibility {
             Set<Integer> typedParameters,
             Set<Integer> exactParameters,
             Set<Integer> jsonParameters,
+            Set<Integer> textParameters,
             Map<Integer, DataType> castParameters,
             Map<Integer, DataType> expectedParameters,
             RepeatedKeys keys) {}
 
     /** What a {@link Rewritten} depends on, besides the schema. */
-    private record Rewriting(String sql, DataStatement.Settings settings, boolean isView)
+    private record Rewriting(String sql, DataStatement.Settings settings, DataStatement.Use use)
             implements TableKeys.Derivation<Rewritten> {
         @Override
         public Rewritten from(TableColumn.Catalog tables) throws SQLException {
@@ -114,15 +112,24 @@ public final class Compatibility {
                 if (binding.isEmpty()) {
                     throw Untranslated.unreadable(sql);
                 }
-                DataStatement statement = new DataStatement(binding.get(), settings, isView);
-                Pass pass = statement.bind();
+                DataStatement statement = new DataStatement(binding.get(), settings, use);
                 AssumedSchema forForms = new AssumedSchema(catalog);
-                TypedSql typed = pass.withForms(settings.parameterKinds(), forForms, settings.dateTimes());
+                TypedSql typed;
+                try {
+                    typed = statement.bind().withForms(settings.parameterKinds(), forForms, settings.dateTimes());
+                } catch (UndeclaredTimeException e) {
+                    throw UndeclaredTimeException.of(binding.get());
+                }
                 // A lookup by a number is the same in any schema, and should cost a node nothing.
                 boolean assumes = !forForms.isEmpty()
                         || !typed.sql().text().equals(sql)
                         || NameChecks.hasQuotedColumn(binding.get().tree());
-                String assumed = assumes ? catalog.comment() : "";
+                String assumed = ((assumes ? catalog.comment() : "") + " "
+                                + ZoneComment.of(
+                                        binding.get(),
+                                        tables,
+                                        settings.dateTimes().session()))
+                        .strip();
                 return new Rewritten(
                         typed,
                         assumed,
@@ -130,6 +137,7 @@ public final class Compatibility {
                         Set.copyOf(statement.typedParameters),
                         Set.copyOf(binding.get().types().exactParameters),
                         Set.copyOf(statement.jsonParameters),
+                        Set.copyOf(statement.textParameters),
                         Map.copyOf(statement.castParameters),
                         Map.copyOf(statement.expectedParameters),
                         statement.upsertedKeys());
@@ -159,14 +167,11 @@ public final class Compatibility {
     }
 
     private DataStatement.Settings settings(ParameterTypes parameterTypes, List<ParameterKind> kinds) {
-        DateTimes dateTimes = dateTimes();
-        ZoneOffset offset = dateTimes.zone().getRules().getOffset(Instant.now());
-        return new DataStatement.Settings(
-                dateTimes, offset, likeRespectsCase, variables.searchPath(), parameterTypes, kinds);
+        return new DataStatement.Settings(dateTimes(), likeRespectsCase, variables.searchPath(), parameterTypes, kinds);
     }
 
     private Rewriting rewriting(String sql, ParameterTypes parameterTypes, List<ParameterKind> kinds) {
-        return new Rewriting(sql, settings(parameterTypes, kinds), /* isView= */ false);
+        return new Rewriting(sql, settings(parameterTypes, kinds), DataStatement.Use.STATEMENT);
     }
 
     /** Whether a statement may need more than {@link #rewrite}. Unlike {@link #handling}, this doesn't parse it. */
@@ -195,6 +200,11 @@ public final class Compatibility {
                 && sql.tree(Dialect.POSTGRESQL)
                         .filter(tree -> !SequenceCalls.in(tree.root()).isEmpty())
                         .isPresent();
+    }
+
+    /** Whether a statement that has been rewritten may use {@code now()}. */
+    public static boolean needsTransactionStart(ParsedSql sql) {
+        return sql.text().contains(ZoneComment.START);
     }
 
     /** Whether {@link #rewrite} takes a statement: it is a query or a change of rows, or copies a query to a TEMP table. */
@@ -265,10 +275,15 @@ public final class Compatibility {
         for (int number : usual.exactParameters) {
             ParameterTypes.placesOf(values.apply(number)).ifPresent(count -> places.put(number, count));
         }
-        Rewritten rewritten = parameterTypes.isEmpty() && places.isEmpty() && castValues.isEmpty()
+        Map<Integer, String> texts = new HashMap<>();
+        for (int number : usual.textParameters) {
+            Optional.ofNullable(values.apply(number)).ifPresent(value -> texts.put(number, value.toString()));
+        }
+        Rewritten rewritten = parameterTypes.isEmpty() && places.isEmpty() && castValues.isEmpty() && texts.isEmpty()
                 ? usual
                 : cache.derive(
-                        rewriting(rows, new ParameterTypes(parameterTypes, places), kinds.with(castValues)), query);
+                        rewriting(rows, new ParameterTypes(parameterTypes, places, texts), kinds.with(castValues)),
+                        query);
         if (copy.isEmpty() && catalogs.isEmpty()) {
             return new Translated(rewritten.sent, castValues);
         }
@@ -384,11 +399,23 @@ public final class Compatibility {
                     throw new Refusal(query, "A view or CREATE TABLE … AS can't use a sequence. Use INSERT.");
                 }
                 cache.schemaChangedElsewhere(); // no node checks what a view has assumed
-                return new Rewriting(query, settings(ParameterTypes.NONE, List.of()), isView)
+                DataStatement.Use view = new Schema(session).hasRules11()
+                        ? DataStatement.Use.VIEW
+                        : DataStatement.Use.VIEW_DURING_UPGRADE;
+                return new Rewriting(
+                                query,
+                                settings(ParameterTypes.NONE, List.of()),
+                                isView ? view : DataStatement.Use.STATEMENT)
                         .from(cache.catalog(session))
                         .statement
                         .sql()
                         .text();
+            }
+
+            @Override
+            public TableColumn.Catalog catalog() throws SQLException {
+                cache.schemaChangedElsewhere();
+                return cache.catalog(session);
             }
 
             @Override
@@ -404,9 +431,9 @@ public final class Compatibility {
     }
 
     private Tables tables(Session session) throws SQLException {
-        Schema schema = new Schema(session);
+        Schema schema = new Schema(session, ZoneComment.complete(variables.zone()));
         SearchPath path = variables.searchPath().withoutMissing(schema);
-        return new Tables(schema, new Casts(dateTimes()), ofUrl.zone(), path, Dialect.POSTGRESQL);
+        return new Tables(schema, new Casts(dateTimes()), path, Dialect.POSTGRESQL);
     }
 
     /** Returns SQLite's name for one of PostgreSQL's types. It is empty for an unknown one, such as an enum. */

@@ -41,7 +41,6 @@ import io.lightraft.jdbc.text.Writes;
 import io.lightraft.jdbc.value.DateTimes;
 import io.lightraft.jdbc.value.TimeKind;
 import java.sql.SQLException;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -61,11 +60,17 @@ final class DataStatement implements DialectRules, Expressions.Context {
      */
     record Settings(
             DateTimes dateTimes,
-            ZoneOffset offset,
             boolean likeRespectsCase,
             SearchPath path,
             ParameterTypes parameterTypes,
             List<ParameterKind> parameterKinds) {}
+
+    enum Use {
+        STATEMENT,
+        VIEW,
+        /** A view while the cluster keeps the rules of the last release, whose nodes know no session's zone. */
+        VIEW_DURING_UPGRADE
+    }
 
     private final Binding binding;
     private final SyntaxTree tree;
@@ -103,14 +108,16 @@ final class DataStatement implements DialectRules, Expressions.Context {
     /** The types of which the values of parameters must be, by their numbers. */
     final Map<Integer, DataType> expectedParameters = new HashMap<>();
 
-    private final Set<Span> datesAmongTimestamps = new HashSet<>();
+    /** The parameters whose values are written into the SQL. */
+    final Set<Integer> textParameters = new HashSet<>();
+
+    private final Map<Span, DataType> convertedInArms = new HashMap<>();
 
     /** The calls that have been rewritten, with the names of their sequences. */
     private final IdentityHashMap<Call, String> sequenceCalls = new IdentityHashMap<>();
 
-    /** @param isView whether it is the query of a view */
-    DataStatement(Binding binding, Settings settings, boolean isView) throws SQLException {
-        this.isView = isView;
+    DataStatement(Binding binding, Settings settings, Use use) throws SQLException {
+        isView = use != Use.STATEMENT;
         this.binding = binding;
         tree = binding.tree();
         catalog = binding.catalog();
@@ -120,7 +127,8 @@ final class DataStatement implements DialectRules, Expressions.Context {
         names.tables().forEach(table -> tables.add(table.name().text()));
         columns = binding.columns();
         types = binding.types();
-        casts = new Casts(settings.dateTimes);
+        Casts ofStatement = new Casts(settings.dateTimes);
+        casts = isView ? ofStatement.in(Zones.Place.VIEW, use == Use.VIEW) : ofStatement;
         indexed = new IndexedExpressions(catalog, new Terms());
         expressions = new Expressions(tree, names, types, this, casts);
         out = expressions.out;
@@ -161,7 +169,7 @@ final class DataStatement implements DialectRules, Expressions.Context {
                 }
             }
         }
-        datesAmongTimestamps.addAll(datesAmongTimestamps());
+        convertedInArms.putAll(momentsOfOtherTypes());
         labels.foldAliases();
         for (Syntax node : tree.nodes()) {
             expressions.bind(node);
@@ -193,8 +201,9 @@ final class DataStatement implements DialectRules, Expressions.Context {
             } else if (node instanceof Case choice && types.of(choice).is(Kind.DATE)) {
                 noteParameters(choice.results());
             } else if (node instanceof Item item
-                    && datesAmongTimestamps.contains(item.value().span())) {
-                expressions.implicit.assign(item.value(), DataType.TIMESTAMP);
+                    && convertedInArms.containsKey(item.value().span())) {
+                expressions.implicit.assign(
+                        item.value(), convertedInArms.getOrDefault(item.value().span(), DataType.TIMESTAMP));
             }
             TableColumn column = storedValues.get(node);
             List<TableColumn> row = storedQueries.get(node);
@@ -239,6 +248,12 @@ final class DataStatement implements DialectRules, Expressions.Context {
             ordering.translateWithin(node);
             ordering.translate(node);
         }
+        if (isView && node instanceof Select select) {
+            for (Item item : select.items()) {
+                DataType type = convertedInArms.getOrDefault(item.value().span(), types.of(item.value()));
+                TimeTypes.markInView(item.value(), type, out);
+            }
+        }
         labels.foldColumns(node);
         labels.nameResult(node);
         clauses.respell(node);
@@ -248,7 +263,7 @@ final class DataStatement implements DialectRules, Expressions.Context {
             ordering.finish(query);
         } else if (node instanceof Item item
                 && item.value() instanceof Expression.Reference date
-                && datesAmongTimestamps.contains(date.span())) {
+                && convertedInArms.containsKey(date.span())) {
             out.label(item, tree.source(date.name().span()));
         } else if (node instanceof Update update && update.from().isEmpty() && readsItsTable(update)) {
             // With FROM, SQLite computes all new values before it changes a row. Otherwise a subquery sees the changes.
@@ -289,22 +304,23 @@ final class DataStatement implements DialectRules, Expressions.Context {
         return RepeatedKeys.of(tree.root(), writes);
     }
 
-    /** Returns the dates that an arm of a UNION selects where another has a timestamp. */
-    private Set<Span> datesAmongTimestamps() throws SQLException {
-        Set<Span> dates = new HashSet<>();
+    /** Returns what an arm of a UNION selects where another has a timestamp of another type, with the type for both. */
+    private Map<Span, DataType> momentsOfOtherTypes() throws SQLException {
+        Map<Span, DataType> moments = new HashMap<>();
         for (Query query : tree.all(Query.class)) {
             for (Names.Column column : query.arms().size() > 1 ? names.columns(query) : List.<Names.Column>of()) {
-                for (Names.Origin origin :
-                        types.typed(column).type().is(Kind.TIMESTAMP) ? column.origins() : List.<Names.Origin>of()) {
-                    if (origin instanceof Names.Selected selected
-                            && query.span().contains(selected.value().span())
-                            && types.of(selected.value()).is(Kind.DATE)) {
-                        dates.add(selected.value().span());
+                DataType common = types.typed(column).type();
+                for (Expression value : common.is(Kind.TIMESTAMP) ? ownValues(column, query) : List.<Expression>of()) {
+                    DataType own = types.of(value);
+                    if (own.is(Kind.DATE)
+                            || (own.is(Kind.TIMESTAMP)
+                                    && own.time().holds() != common.time().holds())) {
+                        moments.put(value.span(), common);
                     }
                 }
             }
         }
-        return dates;
+        return moments;
     }
 
     /** Returns what the arms of a query themselves select for one of its columns. */
@@ -501,11 +517,6 @@ final class DataStatement implements DialectRules, Expressions.Context {
     }
 
     @Override
-    public ZoneOffset offset(String construct) {
-        return settings.offset;
-    }
-
-    @Override
     public String sequenceCall(Call call, String sequence) throws SQLException {
         sequenceCalls.put(call, sequence);
         List<String> values = new ArrayList<>();
@@ -562,8 +573,9 @@ final class DataStatement implements DialectRules, Expressions.Context {
     }
 
     @Override
-    public boolean showsOffsets() {
-        return true;
+    public Optional<String> textOf(Parameter parameter) {
+        textParameters.add(parameter.number());
+        return Optional.ofNullable(settings.parameterTypes.texts().get(parameter.number()));
     }
 
     @Override

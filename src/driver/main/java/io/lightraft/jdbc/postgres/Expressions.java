@@ -58,9 +58,6 @@ final class Expressions {
         /** Returns a built-in type or an enum, and refuses others. */
         DataType typeNamed(String written) throws SQLException;
 
-        /** Returns the offset of the current time. */
-        ZoneOffset offset(String construct) throws SQLException;
-
         /** Returns what stands for a call of {@code nextval}, {@code currval} or {@code setval}. */
         String sequenceCall(Call call, String sequence) throws SQLException;
 
@@ -82,9 +79,9 @@ final class Expressions {
             return Optional.empty();
         }
 
-        /** Whether a timestamp with a time zone has its offset when it becomes a text. */
-        default boolean showsOffsets() {
-            return false;
+        /** Returns a parameter's value if it is known, and notes that the SQL depends on it. */
+        default Optional<String> textOf(Parameter parameter) {
+            return Optional.empty();
         }
 
         /** See {@link BaseColumns}. */
@@ -219,7 +216,7 @@ final class Expressions {
         } else if (node instanceof Binary operation && operation.isArithmetic()) {
             terms.put(operation, arithmetic(operation));
         } else if (node instanceof Binary shift && shift.operator().equals("AT TIME ZONE")) {
-            terms.put(shift, Clocks.inUtc(this, shift, shift.left(), shift.right()));
+            terms.put(shift, AtTimeZone.translate(this, shift, shift.left(), shift.right()));
         }
     }
 
@@ -318,19 +315,6 @@ final class Expressions {
         return new Value(out.fragment(value), types.of(value));
     }
 
-    /** Returns a value that is about to become a text. It is one already if it has an offset to show. */
-    Value forText(Expression source, Value value) throws SQLException {
-        Optional<ZoneOffset> offset = context.showsOffsets() && value.type().is(Kind.TIMESTAMP)
-                ? offsetOf(context.baseColumn(source))
-                : Optional.empty();
-        if (offset.isEmpty()) {
-            return value;
-        }
-        String shown = offset.get().getId().replace("Z", "+00").replaceFirst(":00$", "");
-        String text = "(" + casts.convert(value, DataType.TEXT) + " || '" + shown + "')";
-        return new Value(new Fragment(text, value.fragment().traits()), DataType.TEXT);
-    }
-
     /** Returns empty unless the column has a time zone, and the URL's zone always has one offset. */
     Optional<ZoneOffset> offsetOf(Optional<CreateTable.Column> column) {
         return column.filter(base -> DataType.ofStored(base).isInstant()).flatMap(base -> casts.fixedOffset());
@@ -408,7 +392,7 @@ final class Expressions {
             if (types.of(part).is(Kind.BYTES)) {
                 out.replace(part, casts.convert(value(part), type));
             } else if (type.is(Kind.BYTES) || !types.of(part).is(Kind.TEXT, Kind.UNKNOWN)) {
-                out.replace(part, casts.assign(forText(part, value(part)), type));
+                out.replace(part, casts.assign(value(part), type));
             }
         }
         group(operation.left(), "||");
@@ -603,13 +587,14 @@ final class Expressions {
 
     private Optional<String> shift(Expression left, String operator, Expression right) throws SQLException {
         if (intervals.has(right)) {
-            return Times.plus(value(left), intervals.take(right).orElseThrow().signed(operator));
+            context.dependsOnType(left);
+            return Times.plus(value(left), intervals.take(right).orElseThrow().signed(operator), casts.times);
         } else if (intervals.has(left) && operator.equals("+")) {
-            return Times.plus(value(right), intervals.take(left).orElseThrow());
+            return Times.plus(value(right), intervals.take(left).orElseThrow(), casts.times);
         } else if (intervals.has(left)) {
             return Optional.empty();
         }
-        return Times.compute(value(left), operator, value(right));
+        return Times.compute(value(left), operator, value(right), casts.times);
     }
 
     /** An index may have the CAST of a JSON field as SQLite reads it. */
@@ -643,13 +628,11 @@ final class Expressions {
             return ParameterCasts.coercion(target);
         } else if (target.isTemporal()
                 && value.text().filter("now"::equalsIgnoreCase).isPresent()) {
-            return Coercion.replacedBy(Times.now(target, context.offset(tree.source(cast))));
+            return Coercion.replacedBy(Clocks.now(target, casts.times.zones()));
         } else if (target.is(Kind.ARRAY)
                 && value.text().filter(text -> text.matches("(?s)\\{.+}")).isPresent()) {
             return Coercion.replacedBy(
                     ArrayFunctions.literal(value.text().orElseThrow(), DataType.ofElements(cast.type()), casts));
-        } else if (target.is(Kind.TEXT) && value.type().is(Kind.TIMESTAMP) && !value.isNull()) {
-            return Coercion.computed(value, moment -> casts.cast(forText(cast.value(), moment), target));
         }
         return casts.casting(value, target);
     }

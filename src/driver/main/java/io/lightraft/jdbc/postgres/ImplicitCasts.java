@@ -23,7 +23,7 @@ final class ImplicitCasts {
             Pattern.compile("(\\d{4}(-[-\\d T:.]*)?|\\d\\d(:[\\d:.]*)?|-?infinity)?");
 
     /** Makes midnight only a date. The {@code ||} changes nothing, but stored views have it. */
-    private static final Coercion BESIDE_DATES = new Coercion.Computed(
+    static final Coercion BESIDE_DATES = new Coercion.Computed(
             timestamp -> TimeSql.shortest(timestamp, DataType.TIMESTAMP.size()).map(sql -> "(" + sql + " || '')"));
 
     private static final Coercion COMPARABLE_JSON =
@@ -74,7 +74,8 @@ final class ImplicitCasts {
                 expressions.context.takesType(parameter, typeOfOthers(sides).unrounded());
             }
         }
-        if (isSettled && sides.stream().noneMatch(side -> side.isLiteral(Literal.Kind.TEXT))) {
+        if (new TimeComparisons(expressions).align(sides, returnsFirst)
+                || (isSettled && sides.stream().noneMatch(side -> side.isLiteral(Literal.Kind.TEXT)))) {
             return;
         }
         DataType type = types.oneOf(sides).type().unrounded();
@@ -185,7 +186,9 @@ final class ImplicitCasts {
     /** Makes the two sides of {@code IN (SELECT …)} comparable. */
     void lookUp(Expression value, Subquery rows) throws SQLException {
         DataType type = types.of(value);
-        if (type.is(Kind.JSON) && types.of(rows).is(Kind.JSON)) {
+        if (new TimeComparisons(expressions).align(value, rows)) {
+            return;
+        } else if (type.is(Kind.JSON) && types.of(rows).is(Kind.JSON)) {
             cast(value, type, COMPARABLE_JSON);
             terms.castColumns(rows.query(), List.of(COMPARABLE_JSON));
         } else if (type.is(Kind.DATE) && types.of(rows).is(Kind.TIMESTAMP)) {

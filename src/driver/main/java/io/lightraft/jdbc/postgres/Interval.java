@@ -14,8 +14,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A sum of constant intervals, each multiplied by a number that SQL computes. No column or result can hold one. */
-record Interval(List<Part> parts) {
+/**
+ * A sum of constant intervals, each multiplied by a number that SQL computes. No column or result can hold one.
+ *
+ * @param days how many days are among its seconds, as terms of a sum. Where the clocks change, a day isn't 24 hours
+ */
+record Interval(List<Part> parts, List<Fragment> days) {
     record Part(long months, BigDecimal seconds, Fragment factor) {}
 
     private static final Pattern AMOUNT = Pattern.compile("\\G\\s*([+-]?\\d{1,12}(?:\\.\\d{1,9})?)\\s*([a-z]+)\\b\\s*");
@@ -26,11 +30,16 @@ record Interval(List<Part> parts) {
     private static final long MONTH = 30 * DAY;
     private static final Fragment ONCE = Fragment.plain("1");
 
+    Interval(List<Part> parts) {
+        this(parts, List.of());
+    }
+
     /** Reads a text such as {@code 1 year 2 days}, {@code 01:30:00} or {@code PT5M}. */
     static Optional<Interval> parse(String written) {
         String text = inUnits(written.toLowerCase(Locale.ROOT));
         BigDecimal months = BigDecimal.ZERO;
         BigDecimal seconds = BigDecimal.ZERO;
+        long days = 0;
         for (Matcher amount = AMOUNT.matcher(text); amount.find(); ) {
             Part unit = unit(amount.group(2)).orElse(null);
             if (unit == null) {
@@ -39,12 +48,32 @@ record Interval(List<Part> parts) {
             BigDecimal number = new BigDecimal(amount.group(1));
             months = months.add(number.multiply(BigDecimal.valueOf(unit.months)));
             seconds = seconds.add(number.multiply(unit.seconds));
+            days += number.multiply(BigDecimal.valueOf(daysOf(unit))).longValue();
             if (amount.end() == text.length() && months.stripTrailingZeros().scale() <= 0) {
-                return Optional.of(
-                        new Interval(List.of(new Part(months.longValue(), seconds.stripTrailingZeros(), ONCE))));
+                return Optional.of(of(new Part(months.longValue(), seconds.stripTrailingZeros(), ONCE), days));
             }
         }
         return Optional.empty();
+    }
+
+    private static Interval of(Part part, long days) {
+        return new Interval(List.of(part), days == 0 ? List.of() : List.of(Fragment.plain(String.valueOf(days))));
+    }
+
+    private static long daysOf(Part unit) {
+        return unit.seconds.longValue() / DAY;
+    }
+
+    /** Returns a difference of timestamps, in which PostgreSQL counts each 24 hours as a day. */
+    static Interval ofDifference(Fragment seconds) {
+        return of(seconds, "seconds")
+                .orElseThrow()
+                .withDays(seconds.map(sql -> "CAST((" + sql + ") AS INTEGER) / " + DAY));
+    }
+
+    /** Says how many days are among its seconds. */
+    Interval withDays(Fragment count) {
+        return new Interval(parts, List.of(count));
     }
 
     private static String inUnits(String text) {
@@ -89,18 +118,21 @@ record Interval(List<Part> parts) {
 
     /** Returns a number of units, such as {@code days}. */
     static Optional<Interval> of(Fragment number, String unit) {
-        return unit(unit.strip().toLowerCase(Locale.ROOT)).map(one -> new Interval(List.of(one)).times(number));
+        return unit(unit.strip().toLowerCase(Locale.ROOT))
+                .map(one -> of(one, daysOf(one)).times(number));
     }
 
     Interval times(Fragment number) {
-        return new Interval(parts.stream()
-                .map(part -> new Part(
-                        part.months,
-                        part.seconds,
-                        new Fragment(
-                                part.factor.sql() + " * (" + number.sql() + ")",
-                                part.factor.traits().and(number.traits()))))
-                .toList());
+        return new Interval(
+                parts.stream()
+                        .map(part -> new Part(part.months, part.seconds, product(part.factor, number)))
+                        .toList(),
+                days.stream().map(term -> product(term, number)).toList());
+    }
+
+    private static Fragment product(Fragment factor, Fragment number) {
+        return new Fragment(
+                factor.sql() + " * (" + number.sql() + ")", factor.traits().and(number.traits()));
     }
 
     /** @param operator + or - */
@@ -109,7 +141,9 @@ record Interval(List<Part> parts) {
     }
 
     Interval plus(Interval other) {
-        return new Interval(Stream.concat(parts.stream(), other.parts.stream()).toList());
+        return new Interval(
+                Stream.concat(parts.stream(), other.parts.stream()).toList(),
+                Stream.concat(days.stream(), other.days.stream()).toList());
     }
 
     boolean hasMonths() {
@@ -153,6 +187,22 @@ record Interval(List<Part> parts) {
             modifiers.add(sum(ofSeconds, Part::seconds) + " || ' seconds'");
         }
         return Optional.of(modifiers.toString());
+    }
+
+    String months() {
+        return months(parts);
+    }
+
+    /** Returns its whole days. A fraction of one counts as hours. */
+    String wholeDays() {
+        return days.isEmpty()
+                ? "0"
+                : days.stream().map(Fragment::sql).collect(Collectors.joining(" + ", "CAST(", " AS INTEGER)"));
+    }
+
+    /** Returns the seconds besides its months and whole days. */
+    String otherSeconds() {
+        return "(" + sum(parts, Part::seconds) + " - " + wholeDays() + " * " + DAY + ")";
     }
 
     private static String months(List<Part> parts) {

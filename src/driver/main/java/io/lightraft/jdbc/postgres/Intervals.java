@@ -86,7 +86,8 @@ final class Intervals {
             Fragment both = expressions.out.fragment(parameter);
             interval = Interval.of(both.map(sql -> sql + " ->> 0"), "months")
                     .flatMap(months -> Interval.of(both.map(sql -> sql + " ->> 1"), "seconds")
-                            .map(months::plus));
+                            .map(months::plus))
+                    .map(sum -> sum.withDays(both.map(sql -> "(" + sql + " ->> 2)")));
         } else if (value instanceof Literal text) {
             interval = Interval.parse(text.value());
         } else {
@@ -98,15 +99,15 @@ final class Intervals {
                         cast, "Write numbers with their units, as in n * INTERVAL '1 day 2 hours'.")));
     }
 
-    /** Returns what is sent for a parameter that is cast to an interval: its months and seconds, as JSON. */
+    /** Returns what is sent for a parameter that is cast to an interval: its months, its seconds and the days among those, as JSON. */
     static String bound(Object value) throws SQLException {
-        Interval.Part part = Interval.parse(value.toString())
+        Interval interval = Interval.parse(value.toString())
                 .orElseThrow(() -> new SQLDataException(
                         "'" + value + "' is not an interval. Pass a text such as '1 day 2 hours', or a Duration.",
-                        "22007"))
-                .parts()
-                .get(0);
-        return "[" + part.months() + "," + part.seconds().toPlainString() + "]";
+                        "22007"));
+        Interval.Part part = interval.parts().get(0);
+        String days = interval.days().stream().map(Fragment::sql).findFirst().orElse("0");
+        return "[" + part.months() + "," + part.seconds().toPlainString() + "," + days + "]";
     }
 
     /** Translates {@code make_interval}. */
@@ -132,9 +133,8 @@ final class Intervals {
         String operator = operation.operator();
         Interval result;
         if (!has(left) && !has(right) && operator.equals("-")) {
-            Fragment seconds =
-                    Fragment.fill(DIFFERENCE, List.of(expressions.out.fragment(left), expressions.out.fragment(right)));
-            result = Interval.of(seconds, "seconds").orElseThrow();
+            result = Interval.ofDifference(
+                    Fragment.fill(DIFFERENCE, List.of(subtracted(left, right), subtracted(right, left))));
         } else if (operator.equals("+") || operator.equals("-")) {
             result = require(left, operation).plus(require(right, operation).signed(operator));
         } else {
@@ -149,6 +149,28 @@ final class Intervals {
                     .times(divides ? factor.fragment().in("1.0 / $1") : factor.fragment());
         }
         waiting.put(operation, result);
+    }
+
+    /** Returns one side of a difference of moments. Instants are subtracted in UTC. */
+    private Fragment subtracted(Expression side, Expression other) throws SQLException {
+        TimeCasts casts = expressions.casts.times;
+        Value value = expressions.value(side);
+        DataType type = types.of(other).is(Kind.TIMESTAMP) && !(other.bare() instanceof Parameter)
+                ? types.of(other).unrounded()
+                : value.type();
+        Fragment moment = value.fragment();
+        if (side.bare() instanceof Parameter parameter) {
+            type = types.of(other).is(Kind.DATE) ? DataType.WALL_TIME : type;
+            expressions.context.takesType(parameter, type);
+        } else {
+            type = value.type().is(Kind.TIMESTAMP) ? TimeTypes.common(value.type(), type) : type;
+            Coercion coercion = expressions.casts.conversion(value, type);
+            boolean isMidnightImplied = value.type().is(Kind.DATE) && !casts.crossesZones(value.type(), type);
+            moment = isMidnightImplied ? moment : coercion.of(moment);
+        }
+        return type.isInstant() && !casts.zones().storage().isFixed()
+                ? casts.zones().toUtc(moment)
+                : moment;
     }
 
     void sign(Unary sign) throws SQLException {
@@ -174,9 +196,7 @@ final class Intervals {
             }
             expressions.out.replace(argument, interval.length().sql());
         }
-        waiting.put(
-                call.node(),
-                Interval.of(expressions.out.fragment(call.node()), "seconds").orElseThrow());
+        waiting.put(call.node(), Interval.ofDifference(expressions.out.fragment(call.node())));
     }
 
     /** Whether {@link #ofSeconds} can translate a call. */

@@ -158,10 +158,8 @@ final class JsonFunctions {
         List<Entry> entries = new ArrayList<>();
         for (Names.Column column : columnsOf(call, value)) {
             Fragment field = Fragment.plain(expressions.out.sql(value) + "." + SqlNames.quote(column.name()));
-            String json = json(
-                    call,
-                    new Value(field, expressions.types.typed(column).type()),
-                    expressions.context.baseColumn(column));
+            String json =
+                    json(call, new Value(field, expressions.types.typed(column).type()));
             entries.add(new Entry(Optional.empty(), "json_quote(" + SqlNames.literal(column.name()) + ")", json));
         }
         if (!entries.isEmpty()) {
@@ -172,18 +170,22 @@ final class JsonFunctions {
         }
         boolean isText = expressions.jsonTexts.convert(value);
         return json(
-                call,
-                isText ? new Value(expressions.out.fragment(value), DataType.TEXT) : expressions.value(value),
-                expressions.context.baseColumn(value));
+                call, isText ? new Value(expressions.out.fragment(value), DataType.TEXT) : expressions.value(value));
     }
 
-    private static String json(Invocation call, Value value, Optional<CreateTable.Column> base) throws SQLException {
+    private static String json(Invocation call, Value value) throws SQLException {
         return switch (value.type().kind()) {
             case JSON, ARRAY -> "coalesce(" + value.sql() + ", 'null')";
             case BOOLEAN, DECIMAL, FLOAT -> "coalesce(" + call.casts().convert(value, DataType.TEXT) + ", 'null')";
             case TIMESTAMP ->
-                "json_quote(replace(" + call.casts().convert(value, DataType.TEXT) + ", ' ', 'T') || '"
-                        + offsetOf(call, base) + "')";
+                "json_quote(replace("
+                        + (value.type().isInstant()
+                                ? call.casts()
+                                        .times
+                                        .text(value.fragment(), Zone.Form.ISO)
+                                        .sql()
+                                : call.casts().convert(value, DataType.TEXT))
+                        + ", ' ', 'T'))";
             case INTEGER, UNKNOWN -> "json_quote(" + value.sql() + ")";
             default -> "json_quote('' || (" + call.casts().assign(value, DataType.TEXT) + "))";
         };

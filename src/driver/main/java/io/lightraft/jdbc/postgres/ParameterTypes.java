@@ -11,14 +11,20 @@ import org.jspecify.annotations.Nullable;
  *
  * @param types see {@link DataType#ofValue}
  * @param places how many an exact number has behind its point
+ * @param texts the values that are written into the SQL, such as the name of a time zone
  */
-record ParameterTypes(Map<Integer, DataType> types, Map<Integer, Integer> places) {
+record ParameterTypes(Map<Integer, DataType> types, Map<Integer, Integer> places, Map<Integer, String> texts) {
 
     static final ParameterTypes NONE = new ParameterTypes(Map.of(), Map.of());
 
     ParameterTypes {
         types = Map.copyOf(types);
         places = Map.copyOf(places);
+        texts = Map.copyOf(texts);
+    }
+
+    ParameterTypes(Map<Integer, DataType> types, Map<Integer, Integer> places) {
+        this(types, places, Map.of());
     }
 
     DataType of(int number) {

@@ -2,6 +2,7 @@ package io.lightraft.jdbc.postgres;
 
 import io.lightraft.jdbc.keys.RebuildScript;
 import io.lightraft.jdbc.text.CreateTable;
+import io.lightraft.jdbc.text.ParsedSql;
 import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
 import java.util.ArrayList;
@@ -14,13 +15,21 @@ import org.jspecify.annotations.Nullable;
 final class Schema {
 
     private final Compatibility.Session session;
+    private final String zoneComment;
 
     Schema(Compatibility.Session session) {
+        this(session, "");
+    }
+
+    /** @param zoneComment is given to the statements that fill tables, as they may evaluate defaults and views */
+    Schema(Compatibility.Session session, String zoneComment) {
+        this.zoneComment = zoneComment;
         this.session = session;
     }
 
     void run(String sql) throws SQLException {
-        session.execute(sql);
+        boolean fillsTable = !zoneComment.isEmpty() && new Cursor(sql).sees("INSERT", "UPDATE", "DELETE");
+        session.execute(fillsTable ? ParsedSql.of(sql).withComment(zoneComment) : sql);
     }
 
     void runAll(List<String> statements) throws SQLException {

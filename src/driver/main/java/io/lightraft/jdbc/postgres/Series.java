@@ -32,8 +32,9 @@ final class Series {
         Typed all = types.oneOf(call.arguments());
         boolean hasInterval = call.arguments().size() == 3
                 && types.of(call.arguments().get(2)).is(Kind.INTERVAL);
-        if (hasInterval || all.type().isTemporal()) {
-            return Typed.of(DataType.TIMESTAMP);
+        if (hasInterval || (all.type().isTemporal() && call.arguments().size() > 1)) {
+            return Typed.of(TimeTypes.ofArgument(
+                    types.oneOf(call.arguments().subList(0, 2)).type()));
         }
         return all.type().isNumber() ? all : Typed.of(DataType.INTEGER);
     }
@@ -99,7 +100,7 @@ final class Series {
                     .take(call.argument(2))
                     .orElseThrow(() -> call.refusal("Give it an interval as its step."));
             step = interval.length();
-            next = Times.plus(new Value(Fragment.plain(VALUE), DataType.TIMESTAMP), interval)
+            next = Times.plus(new Value(Fragment.plain(VALUE), call.type()), interval, call.casts().times)
                     .orElseThrow(() -> call.refusal("Give it a simpler step."));
         } else {
             step = call.count() == 3 ? call.value(2).fragment().in("($1 + 0)") : Fragment.plain("1");
@@ -127,8 +128,9 @@ final class Series {
         if (!call.type().is(Kind.TIMESTAMP)) {
             return value.operand() + " + 0";
         }
-        return value.isParameter()
+        call.expressions().context.dependsOnType(call.argument(index));
+        return value.isParameter() && !value.type().isTemporal()
                 ? "strftime(" + Times.FORMAT + ", " + value.sql() + ")"
-                : call.casts().convert(value, DataType.TIMESTAMP);
+                : call.casts().convert(value, call.type());
     }
 }

@@ -110,15 +110,16 @@ final class Signatures {
         row("REGEXP_REPLACE", DataType.TEXT, TextFunctions::regexpReplace);
 
         // Dates and times
-        rule("NOW CURRENT_TIMESTAMP LOCALTIMESTAMP SYSDATE", always(DataType.TIMESTAMP), CLOCK);
-        rule("CLOCK_TIMESTAMP STATEMENT_TIMESTAMP TRANSACTION_TIMESTAMP", always(DataType.TIMESTAMP), CLOCK);
-        rule("CURRENT_DATE", always(DataType.DATE), CLOCK);
-        rule("CURRENT_TIME LOCALTIME", always(DataType.TIME), CLOCK);
-        rule("TIMEZONE", always(DataType.TIMESTAMP), Clocks::timezone);
-        row("DATE", (types, call) -> Typed.of(call.arguments().size() == 1 ? DataType.DATE : DataType.UNKNOWN), KEPT);
+        rule("NOW CURRENT_TIMESTAMP LOCALTIMESTAMP SYSDATE CURRENT_DATE CURRENT_TIME LOCALTIME", Clocks::typeOf, CLOCK);
+        rule("CLOCK_TIMESTAMP STATEMENT_TIMESTAMP TRANSACTION_TIMESTAMP", Clocks::typeOf, CLOCK);
+        rule("TIMEZONE", AtTimeZone::typeOf, AtTimeZone::timezone);
+        rule(
+                "DATE",
+                (types, call) -> Typed.of(call.arguments().size() == 1 ? DataType.DATE : DataType.UNKNOWN),
+                TimeFunctions::date);
         rule("EXTRACT", TimeFunctions::typeOfExtract, TimeFunctions::extract);
         row("DATE_PART", DataType.DOUBLE, TimeFunctions::datePart);
-        row("DATE_TRUNC", DataType.TIMESTAMP, TimeFunctions::truncate);
+        row("DATE_TRUNC", Truncation::typeOf, Truncation::translate);
         row("AGE", DataType.UNKNOWN, refused("Subtract two dates, or compare born + INTERVAL '18 years' with a date."));
         row("MAKE_INTERVAL", DataType.INTERVAL, Intervals::make);
 

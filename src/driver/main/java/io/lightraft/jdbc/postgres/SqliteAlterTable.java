@@ -49,8 +49,7 @@ public final class SqliteAlterTable {
             schema.run(sql);
             return;
         }
-        Tables tables = new Tables(
-                schema, new Casts(dateTimes), dateTimes.zone(), new SearchPath(List.of(), ""), Dialect.SQLITE);
+        Tables tables = new Tables(schema, new Casts(dateTimes), new SearchPath(List.of(), ""), Dialect.SQLITE);
         tables.lock(List.of(name));
         new SqliteAlterTable(tables, name).run(words.items());
     }

@@ -7,6 +7,7 @@ import io.lightraft.jdbc.syntax.Syntax.Create;
 import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.text.CreateTable.Column;
 import io.lightraft.jdbc.text.SqlNames;
+import io.lightraft.jdbc.text.TableColumn;
 import io.lightraft.jdbc.value.DeclaredType;
 import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
@@ -25,6 +26,8 @@ final class Statements {
         String rewrite(String query, boolean isView) throws SQLException;
 
         List<DeclaredType> types(String query) throws SQLException;
+
+        TableColumn.Catalog catalog() throws SQLException;
     }
 
     /** What changes nothing that a program could see in its rows. */
@@ -132,7 +135,8 @@ final class Statements {
             tables.enums.create(
                     name.name(), tables.path.commentFor(name), words.group().words());
         } else if (words.sees("VIRTUAL TABLE") || (words.sees("TRIGGER") && !CreateTable.mentions(sql, "EXECUTE"))) {
-            schema.runTyped(new TriggerDecimals(schema).round(Clocks.inTrigger(sql, tables))); // SQLite's own
+            String timed = Clocks.inTrigger(sql, queries.catalog(), tables.castsOfDefaults().times.zones());
+            schema.runTyped(new TriggerDecimals(schema).round(timed)); // SQLite's own
         } else {
             throw unknown(words);
         }

@@ -113,7 +113,7 @@ final class TableEdit {
         }
         if (Sequences.of(column).isEmpty()) {
             type.check(column.name()).ifPresent(column::add);
-            FormCheck.constraint(column.name(), type.declared(), tables.zone).ifPresent(column::add);
+            FormCheck.constraint(column.name(), type.declared(), tables.casts.dateTimes.zone()).ifPresent(column::add);
         }
     }
 
@@ -127,7 +127,7 @@ final class TableEdit {
             Cursor words = new Cursor(constraint.sql());
             String head = words.until("(");
             Value value = tables.expression(words.group().rest(), table);
-            column.add(head + " (" + stored(value, type).sql() + ") " + words.rest());
+            column.add(head + " (" + stored(value, type, tables.castsOfRows()).sql() + ") " + words.rest());
         } else if (!constraint.kind().equals("NULL")) {
             String sql = translate(constraint);
             if (!sql.isBlank()) {
@@ -169,7 +169,7 @@ final class TableEdit {
         } else if (value.sql().contains("'nextval(")) {
             throw new Refusal(written, "Make nextval() the whole default of an integer column.");
         }
-        Fragment stored = stored(value, type);
+        Fragment stored = stored(value, type, tables.castsOfDefaults());
         String sql = stored.sql();
         // SQLite would store an unknown word, and miss an unknown function until later.
         tables.schema.rows("SELECT " + sql);
@@ -178,9 +178,9 @@ final class TableEdit {
     }
 
     /** {@code types=declared} doesn't see what SQLite computes for a column, so constants and scales are converted here. */
-    private Fragment stored(Value value, DataType type) throws SQLException {
+    private static Fragment stored(Value value, DataType type, Casts casts) throws SQLException {
         boolean needsForm = value.text().isPresent() || type.size().hasScale();
-        Coercion coercion = needsForm ? tables.casts.conversion(value, type) : tables.casts.assignment(value, type);
+        Coercion coercion = needsForm ? casts.conversion(value, type) : casts.assignment(value, type);
         return coercion.of(value.fragment());
     }
 

@@ -18,14 +18,13 @@ import io.lightraft.jdbc.text.CreateTable.Constraint;
 import io.lightraft.jdbc.text.Declaration;
 import io.lightraft.jdbc.text.SqlNames;
 import java.sql.SQLException;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Creates, rebuilds and drops tables, and what depends on them. */
 final class Tables {
@@ -55,18 +54,15 @@ final class Tables {
     final Dialect dialect;
 
     private final DeferredChecks deferredChecks;
+    private @Nullable Casts castsOfDefaults;
 
-    /** The one in which instants are stored. */
-    final ZoneId zone;
-
-    Tables(Schema schema, Casts casts, ZoneId zone, SearchPath path, Dialect dialect) {
+    Tables(Schema schema, Casts casts, SearchPath path, Dialect dialect) {
         this.dialect = dialect;
         this.path = path;
         dependents = new Dependents(schema);
         deferredChecks = new DeferredChecks(schema, dependents);
         this.schema = schema;
         this.casts = casts;
-        this.zone = zone;
         sequences = new Sequences(schema);
         enums = new Enums(this);
     }
@@ -306,24 +302,41 @@ final class Tables {
 
     /** Translates SQL that becomes part of a definition, and may use the columns of a table. */
     Value expression(String sql, CreateTable table) throws SQLException {
-        return translate(sql, Optional.of(table), Use.STORED);
+        return translate(sql, Optional.of(table), Use.STORED, castsOfRows());
     }
 
     /** Like {@link #expression}, for a term or the condition of an index. */
     Value indexed(String sql, CreateTable table) throws SQLException {
-        return translate(sql, Optional.of(table), Use.INDEXED);
+        return translate(sql, Optional.of(table), Use.INDEXED, castsOfRows());
     }
 
     /** Like {@link #indexed}, for a term of a unique index. */
     Value uniquelyIndexed(String sql, CreateTable table) throws SQLException {
-        return translate(sql, Optional.of(table), Use.UNIQUE);
+        return translate(sql, Optional.of(table), Use.UNIQUE, castsOfRows());
     }
 
     Value defaultValue(String sql) throws SQLException {
-        return translate(sql, Optional.empty(), Use.STORED);
+        return translate(sql, Optional.empty(), Use.STORED, castsOfDefaults());
     }
 
-    private Value translate(String sql, Optional<CreateTable> table, Use use) throws SQLException {
+    /** Translates the USING of an ALTER TABLE, which only this session evaluates. */
+    Value newValue(String sql, CreateTable table) throws SQLException {
+        return translate(sql, Optional.of(table), Use.STORED, casts);
+    }
+
+    /** Returns the casts for an index, a check or a generated column. */
+    Casts castsOfRows() {
+        return casts.in(Zones.Place.ROW, /* nodesKnowZones= */ false);
+    }
+
+    Casts castsOfDefaults() throws SQLException {
+        if (castsOfDefaults == null) {
+            castsOfDefaults = casts.in(Zones.Place.DEFAULT, schema.hasRules11());
+        }
+        return castsOfDefaults;
+    }
+
+    private Value translate(String sql, Optional<CreateTable> table, Use use, Casts ofPlace) throws SQLException {
         SyntaxTree tree = SyntaxTree.parseDefinition(sql, Dialect.POSTGRESQL)
                 .orElseThrow(() -> Untranslated.unreadableDefinition(sql));
         List<CreateTable.Column> columns = table.map(CreateTable::columns).orElse(List.of());
@@ -340,7 +353,7 @@ final class Tables {
                     .with(Declaration.of(table.orElseThrow(), column, /* isKey= */ false)));
         };
         Types types = new Types(names, declared, Dialect.POSTGRESQL, ParameterTypes.NONE);
-        return new Expressions(tree, names, types, new Definition(sql, table.isEmpty(), use), casts)
+        return new Expressions(tree, names, types, new Definition(sql, table.isEmpty(), use), ofPlace)
                 .rewriteDefinition();
     }
 
@@ -358,11 +371,6 @@ final class Tables {
         @Override
         public DataType typeNamed(String written) throws SQLException {
             return Tables.this.typeNamed(written);
-        }
-
-        @Override
-        public ZoneOffset offset(String construct) throws SQLException {
-            return fixedOffset(construct);
         }
 
         @Override
@@ -395,15 +403,5 @@ final class Tables {
         public boolean likeRespectsCase() {
             return true;
         }
-    }
-
-    ZoneOffset fixedOffset(String construct) throws SQLException {
-        if (zone.normalized() instanceof ZoneOffset offset) {
-            return offset;
-        }
-        throw new Refusal(
-                construct,
-                "The cluster can't tell the time in " + zone
-                        + ". Give the URL's zone as UTC or as an offset, or set the" + " value in the application.");
     }
 }

@@ -12,26 +12,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalInt;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 
-/** Translates the functions that take a date or timestamp apart. They cut its text first, as SQLite would round it. */
+/** Translates the functions that take a date or timestamp apart. An instant has the parts of its local time. */
 final class TimeFunctions {
     private static final Map<String, String> FIELDS = Map.of(
             "year", "%Y", "month", "%m", "day", "%d", "hour", "%H", "minute", "%M", "dow", "%w", "isodow", "%u", "doy",
             "%j", "week", "%V", "isoyear", "%G");
-
-    /** By unit, the arguments from which {@code strftime} makes its beginning. */
-    private static final Map<String, String> BEGINNINGS = new TreeMap<>(Map.of(
-            "milliseconds", "substr($1, 1, 23)",
-            "second", "substr($1, 1, 19)",
-            "minute", "substr($1, 1, 16)",
-            "hour", "substr($1 || ' 00', 1, 13) || ':00'",
-            "day", "substr($1, 1, 10)",
-            "week", "substr($1, 1, 10), '-6 days', 'weekday 1'",
-            "month", "substr($1, 1, 10), 'start of month'",
-            "quarter", "substr($1, 1, 10), 'start of month', ((1 - substr($1, 6, 2)) % 3) || ' months'",
-            "year", "substr($1, 1, 10), 'start of year'"));
 
     static final String QUARTER = "((substr($1, 6, 2) + 2) / 3)";
 
@@ -39,33 +25,11 @@ final class TimeFunctions {
     private static final Map<String, String> OF_DIFFERENCE =
             Map.of("day", " / 86400", "hour", " % 86400 / 3600", "minute", " % 3600 / 60");
 
+    /** By field, what takes it from an offset in seconds. */
+    private static final Map<String, String> OF_OFFSET =
+            Map.of("timezone", "", "timezone_hour", " / 3600", "timezone_minute", " % 3600 / 60");
+
     private TimeFunctions() {}
-
-    static void truncate(Invocation call) throws SQLException {
-        Value unit = call.value(0);
-        Value moment = call.value(1);
-        String advice = "Give it a date or timestamp, and one of " + String.join(", ", BEGINNINGS.keySet());
-        String name = unit.text().orElse("day").toLowerCase(Locale.ROOT);
-        if (call.count() != 2 || !moment.isMoment() || !BEGINNINGS.containsKey(name)) {
-            throw call.refusal(advice + ".");
-        }
-        String template = beginning(name);
-        if (unit.text().isEmpty()) {
-            template = BEGINNINGS.keySet().stream()
-                    .map(each -> " WHEN '" + each + "' THEN " + beginning(each))
-                    .collect(Collectors.joining(
-                            "",
-                            "CASE lower($2)",
-                            " ELSE " + Failures.raise("22023", "Invalid unit for date_trunc. " + advice + ".")
-                                    + " END"));
-        }
-        call.replace(Fragment.fill(template, List.of(moment.fragment(), unit.fragment()))
-                .sql());
-    }
-
-    private static String beginning(String unit) {
-        return "strftime(" + Times.FORMAT + ", " + BEGINNINGS.get(unit) + ")";
-    }
 
     /** Only the seconds have a fraction. */
     static Typed typeOfExtract(Types types, Call call) {
@@ -100,19 +64,71 @@ final class TimeFunctions {
         } else if (intervals.has(call.argument(1))) {
             throw call.refusal("Of an interval, extract the epoch, and divide those seconds.");
         }
+        call.expressions().context.dependsOnType(call.argument(1));
         Value moment = call.value(1);
-        if (name.equals("epoch") && moment.isMoment() && call.casts().storesUtc()) {
-            return "unixepoch(" + moment.operand() + ", 'subsec')";
+        TimeCasts casts = call.casts().times;
+        boolean isOfDay = !name.matches("hour|minute|second");
+        if (moment.text().filter(text -> text.endsWith("infinity")).isPresent()) {
+            throw call.refusal("Compare the value with 'infinity'.");
+        } else if (moment.type().is(isOfDay ? Kind.TIME : Kind.DATE)) {
+            throw call.refusal("A " + moment.type().name() + " has no such field. Cast it, or take another field.");
+        } else if (name.equals("epoch") && moment.isMoment()) {
+            return epoch(call, moment);
+        } else if (OF_OFFSET.containsKey(name) && moment.type().isInstant()) {
+            Fragment offset =
+                    casts.zones().offset(moment.fragment(), casts.zones().session(), Zone.Form.SECONDS);
+            return Fragment.fill(
+                            "CAST(iif($2 IS NULL, NULL, $1" + OF_OFFSET.get(name) + ") AS NUMERIC)",
+                            List.of(offset, moment.fragment()))
+                    .sql();
         } else if (name.equals("second") && moment.type().is(Kind.TIME, Kind.TIMESTAMP)) { // strftime has 3 places
             int start = moment.type().is(Kind.TIME) ? "hh:mm:s".length() : "yyyy-mm-dd hh:mm:s".length();
-            return "CAST(substr(" + moment.operand() + ", " + start + ") AS NUMERIC)";
+            Fragment time = moment.type().isInstant() ? casts.local(moment) : moment.fragment();
+            return time.in("CAST(substr($1, " + start + ") AS NUMERIC)").sql();
         } else if (name.equals("quarter") && moment.isMoment()) {
-            return moment.fragment().in("CAST(" + QUARTER + " AS NUMERIC)").sql();
+            return casts.localDate(moment)
+                    .in("CAST(" + QUARTER + " AS NUMERIC)")
+                    .sql();
         } else if (FIELDS.containsKey(name)
                 && (moment.isMoment() || moment.type().isTemporal())) {
-            return "CAST(strftime('" + FIELDS.get(name) + "', " + moment.operand() + ") AS NUMERIC)";
+            Fragment time = isOfDay ? casts.localDate(moment) : casts.local(moment);
+            return "CAST(strftime('" + FIELDS.get(name) + "', (" + time.sql() + ")) AS NUMERIC)";
         }
-        throw call.refusal("Write CAST(strftime(format, x) AS integer), or unixepoch(x).");
+        throw call.refusal(
+                "Take year, quarter, month, week, day, dow, isodow, doy, isoyear, hour, minute, second or epoch.");
+    }
+
+    /** A wall time counts as one in UTC. */
+    private static String epoch(Invocation call, Value moment) throws SQLException {
+        Zones zones = call.casts().times.zones();
+        if (moment.type().isUndeclared() && !zones.storesUtc()) {
+            throw new UndeclaredTimeException();
+        }
+        Fragment utc = moment.type().isInstant() ? zones.toUtc(moment.fragment()) : moment.fragment();
+        String inMillis = "unixepoch((" + utc.sql() + "), 'subsec')"; // as indexes of earlier releases have it
+        return call.expressions().context.isIndexedAs(inMillis) || call.mayBeIndexed()
+                ? inMillis
+                : utc.in("(unixepoch(substr($1, 1, 19)) + CAST('0' || substr($1, 20, 7) AS REAL))")
+                        .sql();
+    }
+
+    /** Translates {@code date(x)}, which is a cast. With modifiers it is SQLite's. */
+    static Term date(Invocation call) throws SQLException {
+        if (call.count() == 1) {
+            Expressions expressions = call.expressions();
+            expressions.context.dependsOnType(call.argument(0));
+            Operand value = expressions.operand(call.argument(0));
+            TimeCasts casts = call.casts().times;
+            if (value.type().isUndeclared()) {
+                casts.requireOneZone();
+            } else if (value.type().isInstant() && casts.crossesZones(value.type(), DataType.DATE)) {
+                Coercion toDate = casts.conversion(value, DataType.DATE);
+                return call.computed(
+                        Term.DATE,
+                        date -> date.replace(toDate.of(date.value(0).fragment()).sql()));
+            }
+        }
+        return call.respelled(Invocation::keep);
     }
 
     private static boolean isDifference(Invocation call) throws SQLException {

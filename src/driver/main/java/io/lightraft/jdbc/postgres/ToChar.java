@@ -49,6 +49,7 @@ final class ToChar {
 
     static void translate(Invocation call) throws SQLException {
         Value value = call.value(0);
+        call.expressions().context.dependsOnType(call.argument(0));
         String pattern = call.value(1)
                 .text()
                 .filter(text -> call.count() == 2)
@@ -61,7 +62,7 @@ final class ToChar {
         } else if (value.type().is(Kind.TIME)) {
             text = ofMoment(value.fragment().in("'0001-01-01 ' || $1"), pattern);
         } else {
-            text = value.isMoment() ? ofMoment(value.fragment(), pattern) : Optional.empty();
+            text = value.isMoment() ? ofMoment(call.casts().times.local(value), pattern) : Optional.empty();
         }
         call.replace(text.orElseThrow(
                         () -> call.refusal(

@@ -184,7 +184,9 @@ final class Types {
         DataType type = DataType.UNKNOWN;
         for (Typed typed : all) {
             DataType next = typed.type;
-            if (type.is(Kind.UNKNOWN) || next.is(Kind.TIMESTAMP)) {
+            if (type.is(Kind.TIMESTAMP) || next.is(Kind.TIMESTAMP)) {
+                type = type.is(Kind.TIMESTAMP) ? TimeTypes.common(type, next) : TimeTypes.common(next, type);
+            } else if (type.is(Kind.UNKNOWN)) {
                 type = next;
             } else if (type.isNumber() && next.isNumber()) {
                 boolean hasOneScale = type.is(Kind.DECIMAL)
@@ -323,7 +325,7 @@ final class Types {
             case "#>>" -> DataType.TEXT;
             case "->>" -> DataType.UNKNOWN; // SQLite gives a number as a number
             case "&", "|", "<<", ">>" -> common(of(operation.left()), of(operation.right()));
-            case "AT TIME ZONE" -> DataType.TIMESTAMP;
+            case "AT TIME ZONE" -> AtTimeZone.typeOf(of(operation.left()));
             default -> DataType.BOOLEAN;
         };
     }
@@ -367,14 +369,14 @@ final class Types {
                 && (left.type.is(Kind.TIMESTAMP) || right.type.is(Kind.TIMESTAMP))) {
             return Typed.of(DataType.INTERVAL);
         } else if ("+-".contains(operator) && isLeftMoment && right.type.is(Kind.INTERVAL)) {
-            return Typed.of(DataType.TIMESTAMP);
+            return Typed.of(TimeTypes.ofSum(left.type, right.type));
         } else if (left.type.isTemporal() || right.type.isTemporal()) {
             boolean countsDays = operator.equals("-")
                     && left.type.is(Kind.DATE)
                     && (right.type.is(Kind.DATE) || operation.right().isLiteral(Literal.Kind.TEXT));
             boolean hasTime =
                     Stream.of(left, right).anyMatch(side -> side.type.is(Kind.TIMESTAMP, Kind.TIME, Kind.INTERVAL));
-            DataType shifted = hasTime ? DataType.TIMESTAMP : DataType.DATE;
+            DataType shifted = hasTime ? TimeTypes.ofSum(left.type, right.type) : DataType.DATE;
             return Typed.of(countsDays ? DataType.INTEGER : shifted);
         } else if (left.type.is(Kind.INTERVAL) || right.type.is(Kind.INTERVAL)) {
             return Typed.of(DataType.INTERVAL);
@@ -525,7 +527,11 @@ final class Types {
     /** Knows the SQL that {@link Times} and {@link Casts} have written into a view. Empty where the signature holds. */
     private Optional<DataType> ofTranslated(Call call) throws SQLException {
         List<Expression> arguments = call.arguments();
-        if (call.function().equals("STRFTIME") && !arguments.isEmpty() && arguments.get(0) instanceof Literal format) {
+        if (TimeTypes.markOf(call).isPresent()) {
+            return TimeTypes.markOf(call);
+        } else if (call.function().equals("STRFTIME")
+                && !arguments.isEmpty()
+                && arguments.get(0) instanceof Literal format) {
             return Stream.of(DataType.DATE, DataType.TIME, DataType.TIMESTAMP)
                     .filter(type -> Times.format(type).equals("'" + format.value() + "'"))
                     .findFirst();

@@ -45,7 +45,8 @@ final class UpdateTimes {
                 tables.schema.findTable(name).map(CreateTable::columns).orElse(List.of())) {
             String quoted = quote(column.name());
             if (isMarked(column)) {
-                String now = tables.casts.assign(tables.defaultValue("CURRENT_TIMESTAMP"), DataType.ofStored(column));
+                String now = tables.castsOfDefaults()
+                        .assign(tables.defaultValue("CURRENT_TIMESTAMP"), DataType.ofStored(column));
                 assignments.add("%1$s = iif(new.%1$s IS old.%1$s, %2$s, %1$s)".formatted(quoted, now));
             }
             // Filling a serial column is part of its INSERT.

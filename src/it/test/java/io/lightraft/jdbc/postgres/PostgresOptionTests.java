@@ -119,7 +119,7 @@ class PostgresOptionTests {
             SELECT n FROM t, generate_series(1, t.id) n            | 2: generate_series     | longer series
             UPDATE t SET id = 1 FROM t u RETURNING u.id            | 2: u.id in RETURNING   | changed table
             LOCK TABLE t                                           | 2: LOCK TABLE          | FOR UPDATE
-            UPDATE t SET at = at AT TIME ZONE 'Asia/Tokyo'         | 2: at AT TIME ZONE     | as instants
+            UPDATE t SET at = at AT TIME ZONE id::text           | 2: id::text                | as a parameter
             SELECT json_agg(t.*) FROM t                            | 2: (t.*                | json_agg(t)
             SELECT extract(year FROM age(at, at)) FROM t           | 2: age(at, at)         | 18 years
             SELECT * FROM jsonb_array_elements('[]')               | 2: jsonb_array_elem    | json_each

@@ -70,6 +70,9 @@ final class DateFunction extends OverridingFunction {
         if (modifiers < -1 || modifiers > MAX_MODIFIERS) {
             return false;
         }
+        if (modifiers == 2 && isZone(0) && isZone(1)) {
+            return false; // they may ask for the session's zone
+        }
         boolean ofSeconds = modifiers > 0 && modifier(0).kind() == CommonModifier.Kind.OF_SECONDS;
         long time = ofSeconds ? ofSeconds() : ofText();
         if (time == CommonTime.UNKNOWN && value_type(timeAt) == NULL) {
@@ -81,6 +84,10 @@ final class DateFunction extends OverridingFunction {
             time = modifier(next++).apply(time);
         }
         return CommonTime.isCommon(time) && answer(time);
+    }
+
+    private boolean isZone(int index) throws SQLException {
+        return modifier(index).kind() == CommonModifier.Kind.NONE;
     }
 
     private CommonModifier modifier(int index) throws SQLException {

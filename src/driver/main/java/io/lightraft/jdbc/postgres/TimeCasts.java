@@ -1,0 +1,128 @@
+package io.lightraft.jdbc.postgres;
+
+import io.lightraft.jdbc.postgres.DataType.Kind;
+import io.lightraft.jdbc.postgres.Zones.Place;
+import io.lightraft.jdbc.syntax.Conversion;
+import io.lightraft.jdbc.syntax.Fragment;
+import io.lightraft.jdbc.value.TimeKind;
+import java.sql.SQLException;
+
+/** Converts computed values between dates, times, wall times and instants, in the session's zone. */
+record TimeCasts(Zones zones) {
+
+    /** Whether a text is a time, and not one of the infinities. The bounds are no numbers, which a column would make of them. */
+    static final String IS_FINITE = "$1 BETWEEN '0-' AND ':'";
+
+    private static final int PLACES_OF_CLOCK = 3;
+    private static final Conversion MIDNIGHT = day -> day.map(sql -> "((" + sql + ") || '" + Casts.MIDNIGHT + "')");
+
+    /** Whether a value's text depends on the session's zone when it gets another type. */
+    boolean crossesZones(DataType from, DataType to) {
+        return from.isInstant() != to.isInstant()
+                && !from.isUndeclared()
+                && !to.isUndeclared()
+                && (zones.session() instanceof Zone.OfWriter || !zones.storesLocalTimesOf(zones.session()));
+    }
+
+    /** Whether {@link #conversion} takes a value. The driver converts a literal itself, unless other sessions will use it. */
+    boolean computes(Operand value, DataType to) {
+        DataType from = value.type();
+        boolean isConvertible = from.is(Kind.TIMESTAMP)
+                ? to.isTemporal()
+                : (from.is(Kind.DATE) && to.is(Kind.TIMESTAMP)) || (from.is(Kind.TIME) && to.is(Kind.TIME));
+        boolean isLiteral = value.text().isPresent()
+                && !(to.is(Kind.TIME) && !from.isInstant())
+                && (zones.session() instanceof Zone.Named || !crossesZones(from, to));
+        return isConvertible && !isLiteral && !value.isNull();
+    }
+
+    Coercion conversion(Operand value, DataType to) throws SQLException {
+        DataType from = value.type();
+        boolean keepsEarlierConversion =
+                to.isUndeclared() && (value.constant().isPresent() || zones.place() == Place.DEFAULT);
+        if (from.isUndeclared() != to.isUndeclared() && !keepsEarlierConversion) {
+            requireOneZone();
+        }
+        Coercion converted = crossesZones(from, to) ? acrossZones(from, to) : withinZone(from, to);
+        int places = to.time().precision().orElse(TimeKind.MICROSECONDS);
+        boolean losesPlaces =
+                !from.is(Kind.DATE) && places < from.time().precision().orElse(TimeKind.MICROSECONDS);
+        return losesPlaces ? converted.then(time -> rounded(time, to, places)) : converted;
+    }
+
+    /** Fails unless it makes no difference whether an undeclared column holds instants or wall times. */
+    void requireOneZone() throws UndeclaredTimeException {
+        if (!zones.isSessionInStorage()) {
+            throw new UndeclaredTimeException();
+        }
+    }
+
+    private Coercion acrossZones(DataType from, DataType to) {
+        Zone session = zones.session();
+        if (to.isInstant()) {
+            return withinZone(from, to).then(local -> zones.toInstant(local, session));
+        } else if (to.is(Kind.DATE)) {
+            return new Coercion.Computed(instant -> zones.toDate(instant, session));
+        }
+        return new Coercion.Computed(instant -> zones.toLocal(instant, session)).then(withinZone(from, to));
+    }
+
+    private static Coercion withinZone(DataType from, DataType to) {
+        if (from.kind() == to.kind()) {
+            return Coercion.UNCHANGED;
+        } else if (from.is(Kind.DATE)) {
+            return new Coercion.Computed(MIDNIGHT);
+        }
+        return new Coercion.Computed(moment -> moment.in(to.is(Kind.DATE) ? "substr($1, 1, 10)" : "substr($1, 12)"));
+    }
+
+    /** Returns what the session's clocks show at a moment. Other values stay as they are. */
+    Fragment local(Value moment) throws SQLException {
+        if (moment.type().isUndeclared()) {
+            requireOneZone();
+        }
+        return moment.type().isInstant() ? zones.toLocal(moment.fragment(), zones.session()) : moment.fragment();
+    }
+
+    /** Like {@link #local}, if only the date is needed. The result may have a time too. */
+    Fragment localDate(Value moment) throws SQLException {
+        return moment.type().isInstant() && !zones.storesLocalTimesOf(zones.session())
+                ? zones.toDate(moment.fragment(), zones.session())
+                : local(moment);
+    }
+
+    /** Returns the text that the session shows for an instant, with its offset. */
+    Fragment text(Fragment instant, Zone.Form offset) throws SQLException {
+        Zone session = zones.session();
+        return Zones.let(
+                instant,
+                time -> withoutZeros(zones.toLocal(time, session).sql()) + " || iif("
+                        + time.in(IS_FINITE).sql() + ", "
+                        + zones.offset(time, session, offset).sql() + ", '')");
+    }
+
+    static String withoutZeros(String time) {
+        return "regexp_replace((" + time + "), '\\.0*\\z|(\\.\\d*[1-9])0+\\z', '\\1')";
+    }
+
+    Fragment rounded(Fragment time, DataType type, int places) throws SQLException {
+        if (places >= PLACES_OF_CLOCK && zones.clockOf(time).isPresent()) {
+            return time;
+        } else if (type.is(Kind.TIME)) {
+            return rounded(time.in("'2000-01-01 ' || $1"), places).in("substr($1, 12)");
+        } else if (type.isInstant() && !zones.storage().isFixed()) {
+            return zones.fromUtc(rounded(zones.toUtc(time), places));
+        }
+        return rounded(time, places);
+    }
+
+    /** PostgreSQL rounds half away from the year 2000. SQLite adds only milliseconds, so further digits are appended. */
+    private static Fragment rounded(Fragment timestamp, int places) throws SQLException {
+        int unit = (int) Math.pow(10, TimeKind.MICROSECONDS - places);
+        String micros = "((substr(substr($1, 21) || '000000', 1, 6) + %d - ($1 < '2000-')) / %d * %2$d)"
+                .formatted(unit / 2, unit);
+        String further = places > PLACES_OF_CLOCK ? " || rtrim(format('%03d', " + micros + " % 1000), '0')" : "";
+        return timestamp.in("coalesce(strftime(" + Times.FORMAT + ", substr($1, 1, 19), (" + micros
+                + " / 1000 / 1e3) || ' seconds')" + further + ", $1)");
+    }
+}
