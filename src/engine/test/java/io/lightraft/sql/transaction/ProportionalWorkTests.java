@@ -49,6 +49,12 @@ class ProportionalWorkTests {
     /** Each side lists a new schema once, when a statement first needs it. That takes more steps than one read by SQLite. */
     private static final int SCANS_PER_SCHEMA = 2;
 
+    /**
+     * A statement that fails may be rolled back and run again, unless the statement cache remembers that it has failed before.
+     * Loading a large schema makes the cache forget.
+     */
+    private static final int STATEMENTS_PER_FAILURE = 5;
+
     /** Steps are reported in thousands, for each prepared statement. */
     private static final int UNCOUNTED_STEPS = 5_000;
 
@@ -63,7 +69,8 @@ class ProportionalWorkTests {
     }
 
     /** @param stepsOfLoad what plain SQLite takes to read the schema */
-    private record Work(Totals leader, Totals applier, long plainSteps, long stepsOfLoad, long writeLocks) {}
+    private record Work(
+            Totals leader, Totals applier, long plainSteps, long stepsOfLoad, long writeLocks, int failures) {}
 
     @TempDir
     Path directory;
@@ -99,7 +106,7 @@ class ProportionalWorkTests {
         assertThat(many.spilledBytes()).as("bytes, " + where).isEqualTo(few.spilledBytes());
         assertThat(many.statements() - few.statements())
                 .as("statements, " + where)
-                .isLessThanOrEqualTo(many.schemaLoads() * moreTables);
+                .isLessThanOrEqualTo(many.schemaLoads() * moreTables + (long) large.failures * STATEMENTS_PER_FAILURE);
         long scans = many.schemaLoads() * SCANS_PER_LOAD + (phase == Phase.WARM ? 0 : SCANS_PER_SCHEMA);
         assertThat(many.steps() - few.steps())
                 .as("steps, " + where)
@@ -161,12 +168,13 @@ class ProportionalWorkTests {
         CountedWork onLeader = new CountedWork(leader.server.meter());
         CountedWork inApplier = new CountedWork(leader.machine.meter());
         long locksBefore = writeLocks(leader);
+        int failures = 0;
         for (int first = 0; first < statements.size(); first += STATEMENTS) {
             Client client = leader.client(BEGIN);
             run(sqlite, "BEGIN");
             for (Subject.Sql sql : statements.subList(first, first + STATEMENTS)) {
                 client.ask(sql.sent());
-                run(sqlite, sql.plain());
+                failures += run(sqlite, sql.plain()) instanceof StatementResult.Failed ? 1 : 0;
                 if (!client.holdsLock()) {
                     leader.park(); // as under load, so that its rows have to be put back
                 }
@@ -177,7 +185,12 @@ class ProportionalWorkTests {
             }
         }
         return new Work(
-                onLeader.totals(), inApplier.totals(), plainSteps.get(), stepsOfLoad, writeLocks(leader) - locksBefore);
+                onLeader.totals(),
+                inApplier.totals(),
+                plainSteps.get(),
+                stepsOfLoad,
+                writeLocks(leader) - locksBefore,
+                failures);
     }
 
     private static long writeLocks(ScriptedLeader leader) {
