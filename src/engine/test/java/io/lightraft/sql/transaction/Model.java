@@ -177,8 +177,13 @@ record Model(Setting setting, Map<RowId, String> committed, Map<Integer, Open> o
     private Model runOnOverwrittenRows(Exchange exchange) {
         Open transaction = open.get(exchange.session);
         Model lost = with(exchange.session, transaction.with(transaction.own.unknown(), transaction.savepoints));
+        // Where a unique key of its rows is taken, it can still be right about other tables.
+        Map<RowId, String> seen = setting.reference.canHold(transaction.own.over(committed))
+                ? committed
+                : transaction.own.withoutNeighborsIn(committed);
         try {
-            return setting.reference.canHold(transaction.own.over(committed)) ? runOnOwnRows(exchange) : lost;
+            Model ran = new Model(setting, seen, open, keys).runOnOwnRows(exchange);
+            return new Model(setting, committed, ran.open, ran.keys);
         } catch (AssertionError otherAnswer) {
             return lost;
         }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,14 @@ record OwnWrites(Map<RowId, Held> rows, boolean isKnown) {
         Map<RowId, String> seen = new HashMap<>(committed);
         rows.forEach((id, held) -> seen.compute(id, (same, old) -> held.own));
         return seen;
+    }
+
+    /** Returns the committed rows without the others of the tables that it has written. */
+    Map<RowId, String> withoutNeighborsIn(Map<RowId, String> committed) {
+        Set<String> tables = rows.keySet().stream().map(RowId::table).collect(Collectors.toSet());
+        Map<RowId, String> left = new HashMap<>(committed);
+        left.keySet().removeIf(id -> tables.contains(id.table()) && !rows.containsKey(id));
+        return left;
     }
 
     /** Returns its rows that others have changed. Committing would lose their updates. */
