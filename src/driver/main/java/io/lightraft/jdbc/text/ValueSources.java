@@ -1,7 +1,6 @@
 package io.lightraft.jdbc.text;
 
 import io.lightraft.jdbc.syntax.Expression;
-import io.lightraft.jdbc.syntax.Expression.Binary;
 import io.lightraft.jdbc.syntax.Expression.Call;
 import io.lightraft.jdbc.syntax.Expression.Case;
 import io.lightraft.jdbc.syntax.Expression.Cast;
@@ -35,7 +34,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Traces an expression to the columns and constants whose values it passes on unchanged: through aliases, subqueries,
- * CASE, and functions such as {@code coalesce}.
+ * CASE, and functions such as {@code coalesce}. It infers no types: a column has its declared one, a term that of its
+ * rule, and what SQLite computes as it is written one of {@link SqliteTypes}.
  */
 final class ValueSources {
 
@@ -148,31 +148,16 @@ final class ValueSources {
             return row.size() == 1 ? row.get(0) : COMPUTED;
         } else if (value instanceof Case choice) {
             return ofAny(choice.results());
-        } else if (value instanceof Call call) {
-            return ofCall(call);
-        } else if (value instanceof Cast cast) {
-            return givesTextForm(cast)
-                    ? of(cast.value())
-                    : decimalIf(DeclaredType.of(cast.type()).isDecimal());
+        } else if (value instanceof Call call && !call.choices().isEmpty()) {
+            return ofChoice(call);
+        } else if (value instanceof Cast cast && givesTextForm(cast)) {
+            return of(cast.value());
         } else if (value instanceof Collate collate) {
             return of(collate.value().orElseThrow());
         } else if (value instanceof Unary sign && sign.operator().equals("+")) {
             return of(sign.operand());
-        } else if (value instanceof Unary sign && sign.operator().equals("-")) {
-            return decimalIf(isDecimal(sign.operand()));
         }
-        return decimalIf(value instanceof Binary operation
-                && operation.isArithmetic()
-                && !operation.operator().equals("%")
-                && (isDecimal(operation.right()) || isDecimal(operation.left()) || terms.keepsFraction(operation)));
-    }
-
-    private static Set<Source> computed(String type) {
-        return Set.of(new Computed(DeclaredType.of(type)));
-    }
-
-    private static Set<Source> decimalIf(boolean isDecimal) {
-        return isDecimal ? Set.of(new Computed(Term.DECIMAL)) : COMPUTED;
+        return Set.of(new Computed(SqliteTypes.of(value, this)));
     }
 
     private Set<Source> ofAny(List<Expression> choices) throws SQLException {
@@ -183,31 +168,18 @@ final class ValueSources {
         return sources;
     }
 
-    private Set<Source> ofCall(Call call) throws SQLException {
-        List<Expression> arguments = call.arguments();
-        List<Expression> choices = call.choices();
-        if (!choices.isEmpty()) {
-            Set<Source> sources = ofAny(choices);
-            Expression last = arguments.get(arguments.size() - 1);
-            Optional<Expression> other = terms.expression(last);
-            for (Source source : call.function().equals("NULLIF") ? sources : Set.<Source>of()) {
-                if (other.orElse(null) instanceof Literal text) {
-                    dropped.put(source, text.value());
-                } else if (other.filter(ValueSources::isConstant).isEmpty()) {
-                    comparedToo.add(source);
-                }
+    private Set<Source> ofChoice(Call call) throws SQLException {
+        Set<Source> sources = ofAny(call.choices());
+        if (call.function().equals("NULLIF")) {
+            Optional<Expression> other =
+                    terms.expression(call.arguments().get(call.arguments().size() - 1));
+            if (other.orElse(null) instanceof Literal text) {
+                sources.forEach(source -> dropped.put(source, text.value()));
+            } else if (other.filter(ValueSources::isConstant).isEmpty()) {
+                comparedToo.addAll(sources);
             }
-            return sources;
         }
-        return switch (call.function()) {
-            case "DATE", "CURRENT_DATE" -> computed("DATE");
-            case "TIME", "CURRENT_TIME" -> computed("TIME");
-            case "DATETIME" -> computed("DATETIME");
-            case "CURRENT_TIMESTAMP" -> computed("TIMESTAMP");
-            case "SUM", "AVG", "ABS", "SIGN", "ROUND", "CEIL", "CEILING", "FLOOR", "TRUNC" ->
-                decimalIf(!arguments.isEmpty() && isDecimal(arguments.get(0)));
-            default -> COMPUTED;
-        };
+        return sources;
     }
 
     private Set<Source> of(Names.Column column) throws SQLException {
