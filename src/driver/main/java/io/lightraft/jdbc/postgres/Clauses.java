@@ -304,7 +304,7 @@ final class Clauses {
         }
     }
 
-    /** SQLite would take an upsert's ON for that of a join. Call it for each query, when it has its implicit casts. */
+    /** SQLite would take an upsert's ON for that of a join. Call it for each query whose columns are not cast. */
     void endBeforeUpsert(Query rows) throws SQLException {
         if (!(tree.root() instanceof Syntax.Insert insert)
                 || insert.upserts().isEmpty()
@@ -317,7 +317,8 @@ final class Clauses {
                 : Optional.of(last).filter(Subquery.class::isInstance);
         boolean endsWithSource =
                 source.filter(from -> from.span().end() == rows.span().end()).isPresent();
-        if (endsWithSource && !out.sql(rows).matches("(?s).*\\) WHERE (1|TRUE)")) { // unless it has been wrapped
+        // What has been wrapped in another query ends with a WHERE already.
+        if (endsWithSource && !out.isLost(source.orElseThrow())) {
             out.wrap(source.orElseThrow(), "", " WHERE TRUE");
         }
     }

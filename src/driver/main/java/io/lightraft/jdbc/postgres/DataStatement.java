@@ -226,7 +226,9 @@ final class DataStatement implements DialectRules, Expressions.Context {
 
     @Override
     public void enclose(Query query) throws SQLException {
-        clauses.endBeforeUpsert(query);
+        if (!expressions.terms.castsColumns(query)) {
+            clauses.endBeforeUpsert(query);
+        }
         errors.guardRows(query);
     }
 

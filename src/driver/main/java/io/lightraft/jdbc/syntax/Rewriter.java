@@ -135,6 +135,14 @@ public final class Rewriter {
                 && !node.children().isEmpty();
     }
 
+    /** Whether a node has no SQL of its own any more, because more than it has been replaced. */
+    public boolean isLost(Syntax node) {
+        Map.Entry<Integer, Replacement> before =
+                replacements.floorEntry(node.span().start());
+        Span replaced = before == null ? Span.NOWHERE : new Span(before.getKey(), before.getValue().end);
+        return replaced.contains(node.span()) && !replaced.equals(node.span());
+    }
+
     public void wrap(Syntax node, String before, String after) throws SQLException {
         replace(node, before + sql(node) + after);
     }

@@ -99,6 +99,11 @@ public final class Terms {
         return expression(value).filter(sent -> sent instanceof Literal || sent instanceof Parameter);
     }
 
+    /** Whether a query is printed within another, which casts its columns. */
+    public boolean castsColumns(Query query) {
+        return castColumns.getOrDefault(query, List.of()).stream().anyMatch(cast -> cast != Conversion.NONE);
+    }
+
     boolean castsColumn(Query query, int column) {
         List<Conversion> columns = castColumns.getOrDefault(query, List.of());
         return column < columns.size() && columns.get(column) != Conversion.NONE;
