@@ -7,13 +7,13 @@
  * <ol>
  *   <li>{@code Binding} parses it, and has its names and types. By those, {@code NameChecks}, {@code TypeChecks} and
  *       {@code GroupingChecks} refuse what PostgreSQL refuses.
- *   <li>{@code ImplicitCasts} and the table of {@code Signatures} tell {@code SentValues} what each value will become.
- *   <li>From that, the pass plans the forms of columns, as it does for {@code types=declared}.
- *   <li>One walk prints those, and what {@code Expressions} and {@code Clauses} write.
+ *   <li>{@code Expressions}, the table of {@code Signatures} and {@code ImplicitCasts} make a {@link
+ *       io.lightraft.jdbc.text.Term} of each cast, call and arithmetic operation. For a change of type, {@code Casts}
+ *       gives a {@code Coercion}. These rules see an {@code Operand}: a type, and maybe a constant.
+ *   <li>On those terms the pass plans the forms of columns, as it does for {@code types=declared}.
+ *   <li>One walk prints them. Only then does an operand have SQL, as a {@code Value}. {@code Clauses}, {@code Ordering}
+ *       and {@code Labels} respell the rest, and {@code Ranges} and {@code RowErrors} add their guards.
  * </ol>
- *
- * <p>A rule that replaces an expression must therefore say so in step 2, if SQLite would read the original as a constant,
- * a column's value, a date or a decimal, and not its replacement, or the reverse.
  *
  * <p>Anything else is interpreted by {@code Statements}, which reads the schema and runs SQLite's statements under the write
  * lock. The driver keeps no state for this: sequences are tables, enums are views,
