@@ -61,6 +61,10 @@ class WideStatementsTests {
             60  | SELECT id FROM sale WHERE {(at > '2026-03-01' AND price / qty > #); OR }
             60  | SELECT id FROM sale WHERE {qty = ANY (ARRAY[#]); OR }
             60  | SELECT {price; + } FROM sale
+            60  | SELECT {price; * } FROM sale
+            40  | SELECT price / {#; / } FROM sale
+            60  | SELECT {(SELECT s.id FROM sale s LEFT JOIN tag ON true ORDER BY s.id LIMIT 1);, }
+            60  | SELECT {doc ->> 'k#' = 'true';, } FROM sale
             60  | SELECT {qty; + } FROM sale
             80  | SELECT {coalesce(;}qty{, #);} FROM sale
             80  | SELECT {abs(;}price{);} FROM sale
@@ -113,6 +117,7 @@ class WideStatementsTests {
         try (Statement statement = connection.createStatement()) {
             statement.execute(
                     "CREATE TABLE sale(id int PRIMARY KEY, qty int, price numeric(9, 2), at timestamp, doc jsonb)");
+            statement.execute("CREATE INDEX doubled ON sale((qty * 2)) WHERE price > 0");
             statement.execute("CREATE TABLE tag(name text, qty int)");
         }
         connection.setAutoCommit(false);

@@ -41,6 +41,9 @@ final class ArrayFunctions {
     /** Each {@code ARRAY[…]} that is searched, and a cast around it. Its items become the list of IN. */
     private final Set<Span> searchedLists = new HashSet<>();
 
+    /** The ANY or ALL of each search. */
+    private final Set<Span> quantifiers = new HashSet<>();
+
     ArrayFunctions(Expressions expressions) {
         this.expressions = expressions;
         out = expressions.out;
@@ -75,12 +78,11 @@ final class ArrayFunctions {
 
     /** SQLite would skip the word ALL in {@code LIKE ALL (…)}. */
     static void requireSearch(Invocation quantifier) throws SQLException {
-        boolean isSearched = quantifier.expressions().arrays.searches.keySet().stream()
-                .anyMatch(search -> ((Binary) search)
-                        .right()
-                        .span()
-                        .equals(quantifier.node().span()));
-        if (!isSearched) {
+        if (!quantifier
+                .expressions()
+                .arrays
+                .quantifiers
+                .contains(quantifier.node().span())) {
             throw quantifier.refusal("Write = ANY or <> ALL. Otherwise compare with min or max of the values, or join a"
                     + " condition for each with OR or AND.");
         }
@@ -101,6 +103,7 @@ final class ArrayFunctions {
         } else if (array.bare() instanceof Parameter parameter) {
             expressions.context.takesType(parameter, DataType.arrayOf(expressions.types.of(search.left())));
         }
+        quantifiers.add(search.right().span());
         searches.put(
                 search,
                 new Comparison(

@@ -43,7 +43,7 @@ final class ClauseChecks {
                         "Sort the window by a number, such as extract(epoch FROM at).");
             }
         }
-        for (Syntax.SortTerm term : tree.sortTerms()) {
+        for (Syntax.SortTerm term : tree.sortTerms().values()) {
             if (types.of(term.item().value()).is(Kind.ARRAY)) {
                 throw new Refusal("ORDER BY " + tree.source(term.item()), NO_ORDER);
             }

@@ -7,6 +7,7 @@ import io.lightraft.jdbc.syntax.Expression;
 import io.lightraft.jdbc.syntax.Expression.Binary;
 import io.lightraft.jdbc.syntax.Expression.Call;
 import io.lightraft.jdbc.syntax.Expression.Subquery;
+import io.lightraft.jdbc.syntax.Finder;
 import io.lightraft.jdbc.syntax.Fragment;
 import io.lightraft.jdbc.syntax.Rewriter;
 import io.lightraft.jdbc.syntax.Span;
@@ -49,6 +50,9 @@ final class DecimalRules {
     private final Expressions expressions;
     private final Types types;
     private final Rewriter out;
+    private final Finder sums = new Finder(
+            node -> isSum(node) || (node instanceof Call call && call.function().equals("SUM")),
+            node -> !(node instanceof Subquery));
 
     /** The sums that are the left operand of another. */
     private final Set<Span> continued = new HashSet<>();
@@ -90,7 +94,7 @@ final class DecimalRules {
         Fragment.Traits traits = out.traits(value);
         return !expressions.isDefinition
                 && !(traits.isVolatile() && traits.isPinned())
-                && SequenceCalls.in(value).isEmpty()
+                && !expressions.sequenceCalls.findsIn(value)
                 && !expressions.context.mayBeIndexed(value);
     }
 
@@ -158,10 +162,7 @@ final class DecimalRules {
 
     /** The error of a difference is too large for the rounding to 15 digits, but its places are known. */
     private void makeSumExact(Expression operand) throws SQLException {
-        boolean hasSum = operand.insideOut(node -> !(node instanceof Subquery)).stream()
-                .anyMatch(node -> isSum(node)
-                        || (node instanceof Call call && call.function().equals("SUM")));
-        if (hasSum && hasFewPlaces(types.typed(operand))) {
+        if (sums.findsIn(operand) && hasFewPlaces(types.typed(operand))) {
             makeExact(operand);
         }
     }

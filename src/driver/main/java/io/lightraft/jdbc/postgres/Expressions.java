@@ -20,6 +20,7 @@ import io.lightraft.jdbc.syntax.Expression.Row;
 import io.lightraft.jdbc.syntax.Expression.Star;
 import io.lightraft.jdbc.syntax.Expression.Subquery;
 import io.lightraft.jdbc.syntax.Expression.Unary;
+import io.lightraft.jdbc.syntax.Finder;
 import io.lightraft.jdbc.syntax.Fragment;
 import io.lightraft.jdbc.syntax.Names;
 import io.lightraft.jdbc.syntax.Rewriter;
@@ -143,6 +144,7 @@ final class Expressions {
     final TypeChecks checks;
     final DecimalRules decimals;
     final JsonOperators jsonb;
+    final Finder sequenceCalls = SequenceCalls.finder();
 
     /** The places of the queries that UNION, INTERSECT or EXCEPT combine. */
     private final Set<Span> arms = new HashSet<>();
@@ -274,9 +276,7 @@ final class Expressions {
             compare(choice, sides(choice), "CASE");
         } else if (node instanceof Select select) {
             makeExact(select, arms.contains(select.span()));
-        } else if (node instanceof Item item
-                && tree.sortTerms().stream()
-                        .noneMatch(term -> term.item().span().equals(item.span()))) {
+        } else if (node instanceof Item item && !tree.isSortedBy(item.value())) {
             decimals.prepareResult(item);
             jsonb.prepareResult(item);
 

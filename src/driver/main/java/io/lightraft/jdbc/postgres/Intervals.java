@@ -55,10 +55,7 @@ final class Intervals {
 
     /** Refuses a node that has left an interval among its operands, unless it sorts by that. */
     void requireTaken(Syntax node) throws SQLException {
-        if (node instanceof Item item
-                && has(item.value())
-                && expressions.tree.sortTerms().stream()
-                        .anyMatch(term -> term.item().span().equals(item.span()))) {
+        if (node instanceof Item item && has(item.value()) && expressions.tree.isSortedBy(item.value())) {
             compare(item.value(), List.of(item.value()));
         }
         boolean passesOn = node instanceof Row row && row.items().size() == 1;

@@ -90,8 +90,7 @@ record Invocation(Call node, Expressions expressions) {
 
     /** Makes it another aggregate of one value, with the same modifiers. PostgreSQL's DISTINCT also sorts. */
     void aggregate(String function, String value) throws SQLException {
-        boolean isSorted = expressions.tree.sortTerms().stream()
-                .anyMatch(term -> node.modifiers().contains(term.item().value()));
+        boolean isSorted = node.modifiers().stream().anyMatch(expressions.tree::isSortedBy);
         String order = node.isDistinct() && !isSorted
                 ? " ORDER BY " + expressions.context.sortKey(argument(0)).orElse(value(0).sql()) + " NULLS LAST"
                 : "";

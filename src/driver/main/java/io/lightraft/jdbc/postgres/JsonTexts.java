@@ -126,9 +126,7 @@ final class JsonTexts {
         } else if (node instanceof Cast || node instanceof Binary) {
             texts = expressions.types.of((Expression) node).is(Kind.TEXT) ? children : texts;
         }
-        boolean isSelected = node instanceof Item item
-                && expressions.tree.sortTerms().stream()
-                        .noneMatch(term -> term.item().span().equals(item.span()));
+        boolean isSelected = node instanceof Item item && !expressions.tree.isSortedBy(item.value());
         for (Syntax text : texts) {
             if (text instanceof Expression value
                     && (isSelected
@@ -158,9 +156,7 @@ final class JsonTexts {
         } else if (extracted.isEmpty() || !(meetsText(others) || (others.isEmpty() && !isAnyIndexed(extracted)))) {
             return Optional.empty();
         }
-        boolean namesIndex = expressions.tree.all(Upsert.class).stream()
-                .flatMap(upsert -> upsert.target().stream())
-                .anyMatch(term -> term.span().contains(whole.span()));
+        boolean namesIndex = expressions.tree.namesIndex(whole);
         if (namesIndex && expressions.context.mayBeIndexed(whole)) {
             return Optional.empty();
         }

@@ -4,6 +4,7 @@ import io.lightraft.jdbc.syntax.Expression;
 import io.lightraft.jdbc.syntax.Expression.Reference;
 import io.lightraft.jdbc.syntax.Names;
 import io.lightraft.jdbc.syntax.Nesting;
+import io.lightraft.jdbc.syntax.Span;
 import io.lightraft.jdbc.syntax.Syntax;
 import io.lightraft.jdbc.syntax.Syntax.From;
 import io.lightraft.jdbc.syntax.Syntax.NamedQuery;
@@ -12,41 +13,62 @@ import io.lightraft.jdbc.syntax.SyntaxTree;
 import io.lightraft.jdbc.text.TableColumn;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Tells which columns of a statement can't be NULL, so that their order needs no NULLS LAST, and keeps its plan. */
 final class NotNull {
-    private final SyntaxTree tree;
+
     private final Names names;
     private final TableColumn.Catalog catalog;
     private final BaseColumns bases;
     private final Nesting nesting;
 
-    /** The sources for which an outer join may give NULL. */
-    private final List<Syntax> optional = new ArrayList<>();
+    /** The places of the tables for which an outer join may give NULL. */
+    private final Set<Span> optional;
 
     NotNull(Binding binding) {
         this(binding.tree(), binding.names(), binding.catalog(), binding.bases(), new Nesting());
     }
 
     private NotNull(SyntaxTree tree, Names names, TableColumn.Catalog catalog, BaseColumns bases, Nesting nesting) {
-        this.tree = tree;
+
         this.names = names;
         this.catalog = catalog;
         this.bases = bases;
         this.nesting = nesting;
+        optional = optionalTables(tree, names);
+    }
+
+    private static Set<Span> optionalTables(SyntaxTree tree, Names names) {
+        List<Syntax> sources = new ArrayList<>();
         for (From from : tree.all(From.class)) {
             for (int i = 0; i < from.joins().size(); i++) {
                 List<String> words = from.joins().get(i).words();
                 if (words.contains("LEFT") || words.contains("FULL")) {
-                    optional.add(from.joins().get(i).source());
+                    sources.add(from.joins().get(i).source());
                 }
                 if (words.contains("RIGHT") || words.contains("FULL")) {
-                    optional.addAll(from.joins().subList(0, i));
+                    sources.addAll(from.joins().subList(0, i));
                 }
             }
         }
+        Set<Span> places = placesOfTables(sources);
+        if (!placesOfTables(names.tables())
+                .containsAll(places)) { // one is a query of WITH, which may read any of theirs
+            places.addAll(placesOfTables(tree.all(NamedQuery.class)));
+        }
+        return places;
+    }
+
+    private static Set<Span> placesOfTables(List<? extends Syntax> sources) {
+        return sources.stream()
+                .flatMap(source -> source.all(Table.class).stream())
+                .map(Table::span)
+                .collect(Collectors.toCollection(HashSet::new));
     }
 
     boolean holdsFor(Expression value) throws SQLException {
@@ -68,11 +90,8 @@ final class NotNull {
     }
 
     private boolean holdsFor(Names.Stored stored) throws SQLException {
-        for (Syntax source : optional) {
-            boolean hasNamedQuery = !names.tables().containsAll(source.all(Table.class)); // which may read the table
-            if (source.span().contains(stored.table().span()) || (hasNamedQuery && isInNamedQuery(stored.table()))) {
-                return false;
-            }
+        if (optional.contains(stored.table().span())) {
+            return false;
         }
         String name = stored.table().name().text();
         SyntaxTree view = catalog.view(name).orElse(null);
@@ -87,10 +106,5 @@ final class NotNull {
                         .filter(column -> column.has("NOT") || table.isRowid(column))
                         .isPresent())
                 .isPresent();
-    }
-
-    private boolean isInNamedQuery(Table table) {
-        return tree.all(NamedQuery.class).stream()
-                .anyMatch(query -> query.span().contains(table.span()));
     }
 }

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -51,7 +52,7 @@ final class Ordering {
     private final NotNull notNull;
 
     /** The terms that must sort as in PostgreSQL, by their values. */
-    private final IdentityHashMap<Syntax, SortTerm> terms = new IdentityHashMap<>();
+    private final Map<Span, SortTerm> terms;
 
     /** The UNIONs that are sorted by more than a column, which SQLite allows only outside them. */
     private final Set<Span> sortedOutside = new HashSet<>();
@@ -63,7 +64,7 @@ final class Ordering {
         names = binding.names();
         enums = new EnumOrder(binding, out);
         notNull = new NotNull(binding);
-        tree.sortTerms().forEach(term -> terms.put(term.item().value(), term));
+        terms = tree.sortTerms();
         needsValues = !terms.isEmpty()
                 || tree.all(Select.class).stream()
                         .anyMatch(select -> select.distinctOn().isPresent());
@@ -72,7 +73,7 @@ final class Ordering {
     /** Translates the ORDER BY of an aggregate, a window or a write. Call it before a call is replaced as a whole. */
     void translateWithin(Syntax node) throws SQLException {
         for (Syntax child : terms.isEmpty() || node instanceof Item ? List.<Syntax>of() : node.children()) {
-            SortTerm term = terms.get(child);
+            SortTerm term = child instanceof Expression ? terms.get(child.span()) : null;
             if (term != null) {
                 Expression value = term.item().value();
                 out.replace(
@@ -144,7 +145,7 @@ final class Ordering {
                 ? Optional.of(select)
                 : Optional.empty();
         String sql = only.isPresent() ? valueOf(value, only.get()) : numbered(position.orElse(0));
-        if (!terms.containsKey(value)) {
+        if (!tree.isSortedBy(value)) {
             return new Key(term, sql, direction(term, /* isNeverNull= */ true));
         }
         List<String> labels = column.isPresent()
@@ -177,7 +178,7 @@ final class Ordering {
     private String tieBreaker(String sql, DataType type, Expression term) {
         return DictionaryOrder.holdsFor(type)
                 ? DictionaryOrder.tieBreaker(
-                        sql, Objects.requireNonNull(terms.get(term)).isDescending())
+                        sql, Objects.requireNonNull(terms.get(term.span())).isDescending())
                 : "";
     }
 
@@ -192,7 +193,7 @@ final class Ordering {
     private String direction(Item item, boolean isNeverNull) {
         String written =
                 tree.source(new Span(item.value().span().end(), item.span().end()));
-        SortTerm term = terms.get(item.value());
+        SortTerm term = terms.get(item.value().span());
         if (term == null || term.placesNulls() || isNeverNull) {
             return written;
         }

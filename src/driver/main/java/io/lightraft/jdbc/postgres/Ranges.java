@@ -95,7 +95,7 @@ final class Ranges {
     private boolean mayChange(Expression value) throws SQLException {
         Fragment sql = expressions.out.fragment(value);
         return (sql.isRepeatable() || !sql.traits().isPinned())
-                && SequenceCalls.in(value).isEmpty()
+                && !expressions.sequenceCalls.findsIn(value)
                 && !expressions.context.isIndexedAs(sql.sql());
     }
 

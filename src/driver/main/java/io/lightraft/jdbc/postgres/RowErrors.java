@@ -92,9 +92,8 @@ final class RowErrors {
         if (isNeverZero || expressions.intervals.has(divisor) || expressions.context.mayBeIndexed(whole)) {
             return;
         }
-        boolean canRepeat = !expressions.intervals.has(dividend)
-                && SequenceCalls.in(dividend).isEmpty();
-        if (SequenceCalls.in(divisor).isEmpty()) {
+        boolean canRepeat = !expressions.intervals.has(dividend) && !expressions.sequenceCalls.findsIn(dividend);
+        if (!expressions.sequenceCalls.findsIn(divisor)) {
             out.replace(
                     divisor,
                     Fragment.fill(

@@ -6,6 +6,7 @@ import io.lightraft.jdbc.syntax.Expression.Literal;
 import io.lightraft.jdbc.syntax.Expression.Parameter;
 import io.lightraft.jdbc.syntax.Expression.Reference;
 import io.lightraft.jdbc.syntax.Expression.Subquery;
+import io.lightraft.jdbc.syntax.Finder;
 import io.lightraft.jdbc.syntax.Names;
 import io.lightraft.jdbc.syntax.Rewriter;
 import io.lightraft.jdbc.syntax.Span;
@@ -73,6 +74,10 @@ final class SequenceCalls {
         return node.all(Call.class).stream()
                 .filter(call -> FUNCTIONS.contains(call.function()))
                 .toList();
+    }
+
+    static Finder finder() {
+        return new Finder(node -> node instanceof Call call && FUNCTIONS.contains(call.function()), any -> true);
     }
 
     /**

@@ -111,7 +111,7 @@ final class TextFunctions {
             if (number.bare() instanceof Literal constant && constant.value().startsWith("-")) {
                 throw call.refusal(advice);
             } else if (!(number.bare() instanceof Literal)
-                    && SequenceCalls.in(number).isEmpty()) {
+                    && !call.expressions().sequenceCalls.findsIn(number)) {
                 String failure = Failures.raise("22011", "Invalid argument for substr. " + advice);
                 call.expressions()
                         .out

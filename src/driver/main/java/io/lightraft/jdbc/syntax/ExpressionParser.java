@@ -22,7 +22,9 @@ import io.lightraft.jdbc.syntax.Syntax.Table;
 import io.lightraft.jdbc.syntax.TokenReader.Token;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -40,7 +42,7 @@ final class ExpressionParser {
     private final StatementParser statements;
     private final ParameterNumbers numbers = new ParameterNumbers();
     final List<Parameter> parameters = new ArrayList<>();
-    final List<SortTerm> sortTerms = new ArrayList<>();
+    final Map<Span, SortTerm> sortTerms = new LinkedHashMap<>();
     final List<Expression> rangeKeys = new ArrayList<>();
 
     ExpressionParser(String sql, TokenReader in, Dialect dialect, StatementParser statements) {
@@ -497,7 +499,7 @@ final class ExpressionParser {
     /** Reads ORDER BY, if it follows. */
     List<Item> order() throws SQLException {
         List<SortTerm> terms = in.accept("ORDER", "BY") ? in.list(this::term) : List.of();
-        sortTerms.addAll(terms);
+        terms.forEach(term -> sortTerms.put(term.item().value().span(), term));
         return terms.stream().map(SortTerm::item).toList();
     }
 

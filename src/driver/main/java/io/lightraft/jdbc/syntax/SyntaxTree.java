@@ -3,6 +3,7 @@ package io.lightraft.jdbc.syntax;
 import io.lightraft.jdbc.syntax.Expression.Parameter;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -11,6 +12,7 @@ import java.util.Optional;
  * @param nodes all of them, each after its children
  * @param parameters in the order of the text
  * @param reservedNames the names that SQLite takes for keywords unless they are quoted
+ * @param sortTerms by the places of their values
  * @param rangeKeys the sort keys of the windows whose RANGE has an offset
  */
 public record SyntaxTree(
@@ -19,7 +21,7 @@ public record SyntaxTree(
         List<Syntax> nodes,
         List<Parameter> parameters,
         List<Span> reservedNames,
-        List<Syntax.SortTerm> sortTerms,
+        Map<Span, Syntax.SortTerm> sortTerms,
         List<Expression> rangeKeys) {
 
     /** How deeply parentheses, calls and CASE may be nested. A chain such as {@code a OR b OR c} is one level. */
@@ -82,6 +84,19 @@ public record SyntaxTree(
     /** Like {@link Syntax#all} of the root, without another walk. */
     public <T extends Syntax> List<T> all(Class<T> kind) {
         return nodes.stream().filter(kind::isInstance).map(kind::cast).toList();
+    }
+
+    /** Whether a value is a whole term of an ORDER BY. */
+    public boolean isSortedBy(Expression value) {
+        return sortTerms.containsKey(value.span());
+    }
+
+    /** Whether a node is in the target of an upsert. */
+    public boolean namesIndex(Syntax node) {
+        return root instanceof Syntax.Insert insert
+                && insert.upserts().stream()
+                        .flatMap(upsert -> upsert.target().stream())
+                        .anyMatch(term -> term.span().contains(node.span()));
     }
 
     /** Returns a part of the text as it was written. */

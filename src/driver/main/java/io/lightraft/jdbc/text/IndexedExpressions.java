@@ -6,18 +6,17 @@ import io.lightraft.jdbc.syntax.Expression.Binary;
 import io.lightraft.jdbc.syntax.Expression.Call;
 import io.lightraft.jdbc.syntax.Expression.Literal;
 import io.lightraft.jdbc.syntax.Expression.Reference;
-import io.lightraft.jdbc.syntax.Expression.Row;
 import io.lightraft.jdbc.syntax.Expression.Unary;
 import io.lightraft.jdbc.syntax.Syntax;
 import io.lightraft.jdbc.syntax.Syntax.Definition;
 import io.lightraft.jdbc.syntax.SyntaxTree;
 import java.sql.SQLException;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -27,11 +26,18 @@ import java.util.Set;
  */
 public final class IndexedExpressions {
 
+    private record Shape(String word, List<Integer> parts) {}
+
     private final TableColumn.Catalog catalog;
     private final Terms terms;
 
     /** The shapes of all expressions within the indexes, by table. */
-    private final Map<String, Set<String>> indexes = new HashMap<>();
+    private final Map<String, Set<Integer>> indexes = new HashMap<>();
+
+    /** Each distinct shape has a number, so that of a node is found from its children's. */
+    private final Map<Shape, Integer> numbers = new HashMap<>();
+
+    private final IdentityHashMap<Syntax, Integer> known = new IdentityHashMap<>();
 
     /** @param terms those of the statement's expressions */
     public IndexedExpressions(TableColumn.Catalog catalog, Terms terms) {
@@ -54,8 +60,8 @@ public final class IndexedExpressions {
         return !table.isEmpty() && !shapesOf(table).isEmpty();
     }
 
-    private Set<String> shapesOf(String table) throws SQLException {
-        Set<String> shapes = indexes.get(table);
+    private Set<Integer> shapesOf(String table) throws SQLException {
+        Set<Integer> shapes = indexes.get(table);
         if (shapes == null) {
             shapes = new HashSet<>();
             for (String definition : catalog.definitions(table)) {
@@ -77,23 +83,20 @@ public final class IndexedExpressions {
     }
 
     /** Leaves out what doesn't matter to SQLite: spaces, parentheses, qualifiers, and the quotes and case of names. */
-    private String shape(Syntax expression) {
-        StringBuilder shape = new StringBuilder();
-        Deque<Syntax> waiting = new ArrayDeque<>(List.of(expression));
-        while (!waiting.isEmpty()) {
-            Syntax node = waiting.pop();
-            if (node instanceof Expression value) {
-                node = Terms.expression(terms.bare(value)).orElse(value.bare());
-            }
-            node.children().forEach(waiting::push);
-            if (!(node instanceof Row || node instanceof Definition)) {
-                shape.append(word(node))
-                        .append(' ')
-                        .append(node.children().size())
-                        .append(' ');
-            }
+    private int shape(Syntax expression) {
+        for (Syntax node : expression.insideOut(inner -> !known.containsKey(inner))) {
+            Syntax sent = node instanceof Expression value
+                    ? Terms.expression(terms.bare(value)).orElse(value.bare())
+                    : node;
+            List<Integer> parts = sent.children().stream().map(known::get).toList();
+            boolean isOnePart = sent instanceof Definition && parts.size() == 1;
+            known.put(
+                    node,
+                    isOnePart
+                            ? parts.get(0)
+                            : numbers.computeIfAbsent(new Shape(word(sent), parts), unused -> numbers.size()));
         }
-        return shape.toString();
+        return Objects.requireNonNull(known.get(expression));
     }
 
     private static String word(Syntax node) {

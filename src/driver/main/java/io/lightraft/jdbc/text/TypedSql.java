@@ -83,7 +83,7 @@ public record TypedSql(ParsedSql sql, List<Parameter> parameters) {
                 target(row.get(i), new ValueTarget(stored.columns().get(i), ValueUse.STORED), targets);
             }
         }
-        for (Syntax node : tree.root().insideOut(inner -> !namesIndex(tree, inner))) {
+        for (Syntax node : tree.root().insideOut(inner -> !tree.namesIndex(inner))) {
             Comparison comparison = Comparison.of(node).orElse(null);
             if (comparison != null) {
                 List<Side> left = sources.sides(comparison.left());
@@ -113,14 +113,6 @@ public record TypedSql(ParsedSql sql, List<Parameter> parameters) {
                 targets.putIfAbsent(constant.value(), target);
             }
         }
-    }
-
-    /** Whether a node is in the target of an upsert. */
-    static boolean namesIndex(SyntaxTree tree, Syntax node) {
-        return tree.root() instanceof Syntax.Insert insert
-                && insert.upserts().stream()
-                        .flatMap(upsert -> upsert.target().stream())
-                        .anyMatch(term -> term.span().contains(node.span()));
     }
 
     /** Runs the pass over a statement in SQLite's SQL. What doesn't parse stays as it is. */
