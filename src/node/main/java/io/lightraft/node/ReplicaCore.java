@@ -152,7 +152,15 @@ public final class ReplicaCore<R> {
         this.health = new NodeHealth(raft, config, quarantine::reason, contacts, clocks, effects);
         this.starvation = new Starvation(config, effects);
         this.view = new StatusView(
-                config, raft, members, removed, contacts, rules, bootstrap::situation, health::standstill);
+                config,
+                raft,
+                members,
+                removed,
+                contacts,
+                rules,
+                bootstrap::situation,
+                bootstrap::briefSituation,
+                health::standstill);
         this.leases = new ReadLeases(raft, leaseSettings, incarnation, hasAlwaysBeenAlone(config, applied), effects);
         this.caughtUp =
                 new CaughtUpMembers(raft, contacts::isConnected, health::faultOf, config.electionTimeoutTicks());

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Describes the core's state for operators. Owned by the raft loop.
  *
  * @param situation what this node waits for before it is part of a cluster; null once it is
+ * @param briefSituation the same, as a client is told
  * @param standstill what keeps this node from applying anything; null when nothing does
  */
 record StatusView(
@@ -35,6 +36,7 @@ record StatusView(
         PeerContacts contacts,
         RulesVersions rules,
         Supplier<@Nullable String> situation,
+        Supplier<@Nullable String> briefSituation,
         Supplier<@Nullable String> standstill) {
 
     ReplicaStatus status(
@@ -69,7 +71,8 @@ record StatusView(
                 clocks,
                 counts,
                 members,
-                condition);
+                condition,
+                briefSituation.get());
     }
 
     /** Explains why a request got no answer. Usually it says how many voters this node can reach, itself included. */
@@ -78,7 +81,7 @@ record StatusView(
         if (tooOld != null) {
             return tooOld;
         }
-        @Nullable String waitsFor = situation.get();
+        @Nullable String waitsFor = briefSituation.get();
         @Nullable String whyNotApplying = standstill.get();
         if (waitsFor != null || whyNotApplying != null) {
             return waitsFor != null ? waitsFor : whyNotApplying;

@@ -181,7 +181,7 @@ class EmptiedDiskTests {
             assertThat(cluster.http(1)
                             .execute("3s", "CREATE TABLE t(id INTEGER)")
                             .text())
-                    .contains("missing: node 0.");
+                    .contains("waiting for node 0 ");
 
             cluster.start(0);
             await().atMost(LocalCluster.TIMEOUT)

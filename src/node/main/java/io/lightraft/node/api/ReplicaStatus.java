@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param impediment what keeps a running node from doing all of its work; null when nothing does
  * @param clocks which nodes' clocks differ from this one's by more than a second; null when none does
  * @param counts numbers for monitoring
+ * @param waitsFor one line on what a node without data waits for; null once it is part of a cluster
  */
 public record ReplicaStatus(
         NodeId nodeId,
@@ -31,7 +32,8 @@ public record ReplicaStatus(
         @Nullable String clocks,
         Counts counts,
         List<MemberStatus> members,
-        Condition condition) {
+        Condition condition,
+        @Nullable String waitsFor) {
 
     /** Creates a status without known faults. */
     public ReplicaStatus(
@@ -66,7 +68,8 @@ public record ReplicaStatus(
                 clocks,
                 counts,
                 members,
-                Condition.GOOD);
+                Condition.GOOD,
+                null);
     }
 
     /**
@@ -137,7 +140,8 @@ public record ReplicaStatus(
                 newClocks,
                 counts,
                 members,
-                condition);
+                condition,
+                waitsFor);
     }
 
     /**

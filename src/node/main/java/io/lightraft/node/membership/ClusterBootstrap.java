@@ -303,6 +303,16 @@ public final class ClusterBootstrap {
     /** Describes what this node waits for before it can take part, or returns null if it is part of a cluster. */
     @Nullable
     public String situation() {
+        return situation(ticks > (long) ADVICE_ELECTION_TIMEOUTS * config.electionTimeoutTicks());
+    }
+
+    /** Like {@link #situation}, for a client. It has no advice on lost nodes, since a new cluster's first user gets it too. */
+    @Nullable
+    public String briefSituation() {
+        return situation(/* withAdvice= */ false);
+    }
+
+    private @Nullable String situation(boolean withAdvice) {
         String node = "node " + config.nodeId();
         if (phase == Phase.JOINED) {
             return raft.lastIndex() > 0
@@ -338,7 +348,7 @@ public final class ClusterBootstrap {
             return node + " has no data: it is about to create a new cluster";
         }
         String theOthers = NodeId.names(missing);
-        if (ticks <= (long) ADVICE_ELECTION_TIMEOUTS * config.electionTimeoutTicks()) {
+        if (!withAdvice) {
             return node + " has no data: it is waiting for " + theOthers + " to create a new cluster";
         }
         String them = missing.size() == 1 ? "it" : "them";

@@ -120,10 +120,12 @@ class ClusterBootstrapTests {
         String reason = node.status().impediment();
         assertThat(reason)
                 .contains("node 1 has no data", "missing: node 0, node 2", "docs/recovery.md", "POST /admin/members");
+        String forClients = node.status().waitsFor();
+        assertThat(forClients).contains("waiting for node 0, node 2").doesNotContain("recovery");
         assertThatThrownBy(write::join)
                 .hasCauseInstanceOf(ReplicaException.NoLeader.class)
-                .hasMessageContaining(reason);
-        assertThatThrownBy(read::join).hasMessageContaining(reason);
+                .hasMessageContaining(forClients);
+        assertThatThrownBy(read::join).hasMessageContaining(forClients);
     }
 
     @Test
