@@ -26,6 +26,12 @@
       <artifactId>lightraft-sqlite</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- nc and the console run PostgreSQL's SQL through the driver. -->
+    <dependency>
+      <groupId>io.lightraft</groupId>
+      <artifactId>lightraft-jdbc</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <!-- Request handlers and HTTP constants. -->
     <dependency>
       <groupId>org.springframework</groupId>

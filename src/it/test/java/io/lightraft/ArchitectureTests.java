@@ -65,10 +65,29 @@ class ArchitectureTests {
             entry("server.format", Set.of("common")),
             entry(
                     "server.shell",
-                    Set.of("common", "node", "sql", "backup", "load", "server", "server.access", "server.format")),
+                    Set.of(
+                            "common",
+                            "node",
+                            "sql",
+                            "backup",
+                            "load",
+                            "server",
+                            "server.access",
+                            "server.dialect",
+                            "server.format")),
             entry(
                     "server.tcp",
-                    Set.of("common", "node", "sql", "server", "server.access", "server.format", "server.shell")),
+                    Set.of(
+                            "common",
+                            "node",
+                            "sql",
+                            "server",
+                            "server.access",
+                            "server.dialect",
+                            "server.format",
+                            "server.shell")),
+            entry("server.dialect", Set.of("node", "sql", "jdbc")),
+            entry("server.local", Set.of("common", "sql", "jdbc", "server.dialect", "server.hrana")),
             entry(
                     "server.http",
                     Set.of(
@@ -81,7 +100,17 @@ class ArchitectureTests {
                             "server.access",
                             "server.format",
                             "server.parameter")),
-            entry("server.hrana", Set.of("common", "node", "sql", "server", "server.access", "server.parameter")),
+            entry(
+                    "server.hrana",
+                    Set.of(
+                            "common",
+                            "node",
+                            "sql",
+                            "server",
+                            "server.access",
+                            "server.dialect",
+                            "server.http",
+                            "server.parameter")),
             entry("server.changes", Set.of("common", "node", "sql", "server", "server.access", "server.parameter")),
             entry("server.console", Set.of("common", "node", "sql", "server.access", "server.parameter")),
             entry(
@@ -121,6 +150,7 @@ class ArchitectureTests {
             entry("sql.table.StatisticsTables", "names it in the ANALYZE that creates the tables"),
             entry("sql.transaction.statement.ReadOnCopies", "names it in the ANALYZE that loads statistics"),
             entry("server.shell.SchemaCommands", "the rows of its queries are the user's output"),
+            entry("cli.shell.RemoteDatabase", "reads the definitions over HTTP"),
             entry("backup.dump.SqlDump", "writes SQL that runs elsewhere"),
             entry("backup.undo.UndoGuards", "writes SQL that runs later"),
             entry("load.imports.ImportPlan", "writes SQL that runs when the import is applied"),
@@ -488,10 +518,16 @@ class ArchitectureTests {
     }
 
     @Test
-    void onlyTheStarterAndTheCommandsKnowTheDriver() {
+    void onlyTheStarterTheCommandsAndOperatorsSessionsKnowTheDriver() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages(ROOT + "jdbc..", ROOT + "embedded..", ROOT + "cli..", ROOT + "load.source")
+                .resideOutsideOfPackages(
+                        ROOT + "jdbc..",
+                        ROOT + "embedded..",
+                        ROOT + "cli..",
+                        ROOT + "load.source",
+                        ROOT + "server.dialect",
+                        ROOT + "server.local")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage(ROOT + "jdbc..")
@@ -509,6 +545,7 @@ class ArchitectureTests {
                         ROOT + "load..",
                         ROOT + "node.storage..",
                         ROOT + "jdbc..",
+                        ROOT + "server.dialect",
                         ROOT + "embedded..")
                 .should()
                 .dependOnClassesThat()

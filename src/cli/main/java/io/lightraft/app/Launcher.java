@@ -24,6 +24,7 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -212,6 +213,7 @@ public final class Launcher {
                 Set.of(Port.values()),
                 UpgradePolicy.AT_ONCE,
                 HowTo.SERVER,
+                Map.of(),
                 cause -> end(node),
                 settings);
         Node starting = new Node(cluster, node, options);

@@ -18,6 +18,7 @@ import io.lightraft.jdbc.postgres.Scripts;
 import io.lightraft.jdbc.postgres.SessionVariables;
 import io.lightraft.jdbc.text.Escapes;
 import io.lightraft.jdbc.text.ParsedSql;
+import io.lightraft.jdbc.transaction.SessionState;
 import io.lightraft.jdbc.url.ConnectionUrl;
 import io.lightraft.jdbc.url.Property;
 import io.lightraft.jdbc.value.CompatibilityMode;
@@ -512,6 +513,8 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
             return type.cast(url.compatibility());
         } else if (type == TypeMode.class) {
             return type.cast(forms.mode);
+        } else if (type == SessionState.class && transactions.isPresent()) {
+            return type.cast(new PostgresSessionState(transactions.get(), this));
         } else if (type == Compatibility.class && compatibility.isPresent()) {
             return type.cast(compatibility.get());
         }
@@ -525,6 +528,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
                 || type == SecondConnection.class
                 || type == CompatibilityMode.class
                 || type == TypeMode.class
+                || (type == SessionState.class && transactions.isPresent())
                 || (type == Compatibility.class && compatibility.isPresent())
                 || super.isWrapperFor(type);
     }

@@ -77,7 +77,11 @@ final class PostgresTransactions {
         return new SQLException(message + " The error was: " + cause.getMessage(), SqlStates.FAILED_TRANSACTION, cause);
     }
 
-    private boolean isInTransaction() {
+    boolean isAborted() {
+        return causeOfAbort().isPresent();
+    }
+
+    boolean isInTransaction() {
         return !AllOrNothing.needsTransaction(session);
     }
 

@@ -32,6 +32,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -131,9 +132,18 @@ public final class Database implements SqlEngine {
     /** Returns the settings that a session begins with. A database for PostgreSQL relies on its foreign keys. */
     public Settings defaultSettings() {
         Settings ofCluster = readers.limits().settings();
-        boolean enforces = ofCluster.has(Setting.FOREIGN_KEYS)
-                || readers.analyzer().schema().catalog().dialect() == SqlDialect.POSTGRESQL;
+        boolean enforces = ofCluster.has(Setting.FOREIGN_KEYS) || dialect().equals(Optional.of(SqlDialect.POSTGRESQL));
         return ofCluster.with(Setting.FOREIGN_KEYS, enforces);
+    }
+
+    @Override
+    public Optional<SqlDialect> dialect() {
+        return readers.analyzer().schema().catalog().dialect();
+    }
+
+    @Override
+    public void awaitSchema(ReadOptions options) {
+        CatchUp.await(this, options);
     }
 
     /** Waits until the node serves clients. A log entry knows only the cluster's settings, so other defaults travel with it. */

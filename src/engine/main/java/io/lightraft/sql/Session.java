@@ -121,6 +121,14 @@ public final class Session {
         readOnly = forbidden;
     }
 
+    /** Gives this session the user of another, with the role and the limits that this user has now. */
+    public void actFor(Session owner) {
+        readOnly = owner.readOnly;
+        limits = owner.limits;
+        user = owner.user;
+        isLoginValid = owner.isLoginValid;
+    }
+
     /** Sets the isolation of a plain BEGIN, and of writes outside of transactions. */
     public void useIsolation(Isolation level) {
         isolation = level;

@@ -10,9 +10,11 @@ import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.plan.ParsedRequest;
 import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.plan.QueuedStatement;
+import io.lightraft.sql.schema.SqlDialect;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The interface through which the servers run SQL. Calls block until the request is done. Errors of statements go to
@@ -53,6 +55,12 @@ public interface SqlEngine {
      * @throws io.lightraft.sql.api.SqlFailure if the statement can't be run
      */
     Description describe(Session session, ParsedStatement statement, ReadOptions options) throws IOException;
+
+    /** Returns the dialect of the tables that this node has now, or empty if it has none. It needs no quorum. */
+    Optional<SqlDialect> dialect();
+
+    /** Waits until this node's schema is as fresh as the options' level requires. Throws the same exceptions as a read. */
+    void awaitSchema(ReadOptions options);
 
     /** Rolls back the session's open transaction, if any. Must also be called when a session is no longer used. */
     void close(Session session);

@@ -10,9 +10,11 @@ import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.plan.ParsedRequest;
 import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.plan.QueuedStatement;
+import io.lightraft.sql.schema.SqlDialect;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.LongConsumer;
@@ -114,6 +116,16 @@ public final class HookedEngine implements SqlEngine {
     @Override
     public Description describe(Session session, ParsedStatement statement, ReadOptions options) throws IOException {
         return engine.describe(session, statement, options);
+    }
+
+    @Override
+    public Optional<SqlDialect> dialect() {
+        return engine.dialect();
+    }
+
+    @Override
+    public void awaitSchema(ReadOptions options) {
+        engine.awaitSchema(options);
     }
 
     @Override

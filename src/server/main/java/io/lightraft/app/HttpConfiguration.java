@@ -24,6 +24,7 @@ import io.lightraft.server.hrana.HranaApi;
 import io.lightraft.server.http.BrowserGuard;
 import io.lightraft.server.http.HttpApi;
 import io.lightraft.server.http.HttpListener;
+import io.lightraft.server.local.OperatorNodes;
 import io.lightraft.sql.Database;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.transaction.Contention;
@@ -136,8 +137,14 @@ class HttpConfiguration {
             ClientWatch clients,
             @Nullable ConsolePages console,
             HranaApi hrana,
+            OperatorNodes operators,
+            Backups backups,
             ApiRoutes api) {
-        List<Route> routes = new ArrayList<>(console == null ? List.of() : console.routes());
+        List<Route> routes = new ArrayList<>();
+        if (console != null) {
+            routes.addAll(console.routes());
+            routes.addAll(hrana.consoleRoutes(operators, backups.directory()));
+        }
         routes.add(new ChangesApi(database.changes(), login, clients).route());
         routes.addAll(hrana.routes());
         routes.addAll(api.routes());

@@ -7,6 +7,7 @@ import io.lightraft.common.tls.Tls;
 import io.lightraft.node.Replica;
 import io.lightraft.server.RequestMemory;
 import io.lightraft.server.access.Login;
+import io.lightraft.server.local.OperatorNodes;
 import io.lightraft.server.tcp.QueryListener;
 import io.lightraft.server.tcp.QueryListenerOptions;
 import io.lightraft.sql.Database;
@@ -38,6 +39,7 @@ class NcConfiguration {
             ClusterConfig cluster,
             QueryListener.Binding binding,
             Database database,
+            OperatorNodes operators,
             RequestMemory memory,
             Replica<List<StatementResult>> replica,
             Login login)
@@ -46,6 +48,7 @@ class NcConfiguration {
         return new QueryListener(
                 binding,
                 database,
+                operators,
                 memory,
                 replica::status,
                 new QueryListenerOptions(

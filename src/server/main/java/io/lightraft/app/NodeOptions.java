@@ -3,6 +3,7 @@ package io.lightraft.app;
 import io.lightraft.common.HowTo;
 import io.lightraft.node.api.UpgradePolicy;
 import io.lightraft.server.RequestMemory;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,7 @@ import org.springframework.context.ApplicationContext;
  * @param requests the memory for large requests, shared by all nodes of a process
  * @param ports the ports that the node opens
  * @param howTo the advice that the node's messages give
+ * @param driverProperties those of the application that the node runs in, which nc and the console follow
  * @param onFailure called once, on one of the node's threads, when the node can't continue; must not wait for the node
  *     to stop
  * @param parent the parent of the node's Spring context, or null
@@ -25,6 +27,7 @@ public record NodeOptions(
         Set<Port> ports,
         UpgradePolicy upgrades,
         HowTo howTo,
+        Map<String, String> driverProperties,
         Consumer<Throwable> onFailure,
         @Nullable ApplicationContext parent) {
 

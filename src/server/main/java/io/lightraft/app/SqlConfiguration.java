@@ -10,6 +10,7 @@ import io.lightraft.node.Replica;
 import io.lightraft.node.api.PeerCalls;
 import io.lightraft.node.transport.HttpTransport;
 import io.lightraft.node.transport.PeerCallServlet;
+import io.lightraft.server.local.OperatorNodes;
 import io.lightraft.sql.Database;
 import io.lightraft.sql.LocalTransactionFates;
 import io.lightraft.sql.ReaderPool;
@@ -123,6 +124,11 @@ class SqlConfiguration {
     @Bean
     Database database(ClusterConfig config, Database.Cluster cluster, ReaderPool readers, RequestLog requestLog) {
         return new Database(cluster, readers, config.limits().transactions(), requestLog);
+    }
+
+    @Bean
+    OperatorNodes operatorNodes(NodeConfig node, Database database, NodeOptions options) {
+        return new OperatorNodes(node.id(), database, options.driverProperties());
     }
 
     @Bean

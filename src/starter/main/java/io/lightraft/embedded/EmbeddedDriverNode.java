@@ -4,15 +4,21 @@ import io.lightraft.jdbc.hrana.Deadline;
 import io.lightraft.jdbc.hrana.HranaStream;
 import io.lightraft.jdbc.hrana.LocalNode;
 import io.lightraft.server.access.ApplicationName;
+import io.lightraft.server.hrana.ClientStream;
+import io.lightraft.server.local.LocalSession;
+import io.lightraft.server.local.LocalStream;
+import io.lightraft.server.local.SqlThreads;
 import io.lightraft.sql.SqlEngine;
+import io.lightraft.sql.api.ReadLevel;
+import io.lightraft.sql.api.ReadOptions;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects the JDBC driver to the node in this process: passes the driver's requests to the node's Hrana streams, without
- * HTTP or JSON.
+ * Connects the application's JDBC connections to its node.
  *
  * @param engine supplies the node's SQL engine, or null while the node is not running
  * @param isChangingSchema whether the application is changing its schema right now
@@ -26,22 +32,15 @@ record EmbeddedDriverNode(
         Supplier<String> usualName)
         implements LocalNode {
 
+    /** How long migrations wait for a leader. They don't retry, so a failure keeps the application from starting. */
+    private static final long MIGRATION_NO_LEADER_TIMEOUT_MILLIS = 60_000;
+
     @Override
     public HranaStream newStream(String level, String application) {
-        return new LocalStream(this, level, new ApplicationName(application.isEmpty() ? usualName.get() : application));
-    }
-
-    /**
-     * Waits until the node is ready. Returns null if it is, otherwise the reason why not.
-     *
-     * @param recheck whether to check again, because the node failed after it last reported ready
-     */
-    @Nullable
-    String awaitReady(boolean recheck, Deadline deadline) {
-        if (recheck) {
-            readiness.invalidate();
-        }
-        return readiness.await(Duration.ofMillis(deadline.remainingMillis()));
+        ApplicationName name = new ApplicationName(application.isEmpty() ? usualName.get() : application);
+        ReadOptions options = new ReadOptions(
+                ReadLevel.valueOf(level.toUpperCase(Locale.ROOT)), null, ReadOptions.DEFAULT.timeout(), false);
+        return new LocalStream(new ForApplication(this, name), () -> options);
     }
 
     @Override
@@ -49,10 +48,30 @@ record EmbeddedDriverNode(
         return isChangingSchema.getAsBoolean();
     }
 
-    /** Opens a session, or returns null if the node is not running. */
-    @Nullable
-    LocalSession open(ApplicationName application) {
-        SqlEngine now = engine.get();
-        return now == null ? null : new LocalSession(now, threads, application);
+    private record ForApplication(EmbeddedDriverNode node, ApplicationName name) implements LocalStream.Host {
+
+        @Override
+        public @Nullable LocalSession open() {
+            SqlEngine now = node.engine.get();
+            return now == null
+                    ? null
+                    : new LocalSession(new ClientStream(now, () -> name.after("this application")), node.threads);
+        }
+
+        @Override
+        public @Nullable String awaitReady(boolean recheck, Deadline deadline) {
+            if (recheck) {
+                node.readiness.invalidate();
+            }
+            long millis =
+                    node.changesSchema() ? MIGRATION_NO_LEADER_TIMEOUT_MILLIS : HranaStream.NO_LEADER_TIMEOUT_MILLIS;
+            return node.readiness.await(
+                    Duration.ofMillis(Deadline.in(millis).or(deadline).remainingMillis()));
+        }
+
+        @Override
+        public boolean isStoppedByHungDisk() {
+            return node.readiness.isStoppedByHungDisk();
+        }
     }
 }

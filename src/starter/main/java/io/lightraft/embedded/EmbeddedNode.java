@@ -20,6 +20,7 @@ import io.lightraft.server.admin.ClusterAdmin;
 import io.lightraft.server.admin.PeerWire;
 import io.lightraft.server.console.ConsolePages;
 import io.lightraft.server.http.HttpListener;
+import io.lightraft.server.local.SqlThreads;
 import io.lightraft.sql.Database;
 import io.lightraft.sql.SqlEngine;
 import io.lightraft.sql.apply.SqliteStateMachine;
@@ -106,6 +107,7 @@ public final class EmbeddedNode implements AutoCloseable {
                         cluster.ports(),
                         upgrades,
                         EmbeddedCluster.HOW_TO,
+                        properties.jdbc(),
                         onFailure,
                         parentContext()));
         driverNode =

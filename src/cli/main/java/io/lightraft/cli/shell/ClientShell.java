@@ -4,6 +4,9 @@ import io.lightraft.app.config.FileErrors;
 import io.lightraft.cli.command.ExitCode;
 import io.lightraft.cli.remote.OutcomeUnknownException;
 import io.lightraft.server.RequestMemory;
+import io.lightraft.server.dialect.DriverSql;
+import io.lightraft.server.dialect.SessionDialect;
+import io.lightraft.server.shell.DialectBackend;
 import io.lightraft.server.shell.DotCommand;
 import io.lightraft.server.shell.InputSource;
 import io.lightraft.server.shell.QueryShell;
@@ -12,6 +15,7 @@ import io.lightraft.server.shell.ShellHost;
 import io.lightraft.server.shell.ShellOutput;
 import io.lightraft.server.shell.ShellSettings;
 import io.lightraft.server.shell.StatementReader;
+import io.lightraft.sql.schema.SqlDialect;
 import io.lightraft.sql.text.SqlHead;
 import java.io.IOException;
 import java.io.InputStream;
@@ -47,7 +51,7 @@ final class ClientShell implements ShellHost {
             List.of(".backup", ".dump", ".import", ".output", ".read", ".save");
 
     private final ClusterConnection connection;
-    private final RemoteBackend backend;
+    private final DialectBackend backend;
     private final ShellOutput out;
     private final QueryShell shell;
     private final FileCommands files;
@@ -58,13 +62,16 @@ final class ClientShell implements ShellHost {
     ClientShell(
             ClusterConnection connection,
             RemoteSession session,
+            DriverSql driver,
             ShellSettings settings,
             ShellOutput out,
             PrintStream progress) {
         this.connection = connection;
         this.out = out;
-        backend = new RemoteBackend(connection, session, out);
-        files = new FileCommands(connection, backend, out, progress);
+        RemoteBackend sqlite = new RemoteBackend(connection, session, out);
+        files = new FileCommands(connection, sqlite, out, progress);
+        backend = new DialectBackend(sqlite, driver, new SessionDialect(new RemoteDatabase(connection, sqlite)));
+        backend.dialect().look();
         shell = new QueryShell(backend, this, settings, out);
     }
 
@@ -75,6 +82,10 @@ final class ClientShell implements ShellHost {
     /** The code that {@code .exit} has asked for. */
     int exitCode() {
         return exitCode;
+    }
+
+    SqlDialect dialect() {
+        return backend.dialect().current();
     }
 
     boolean isInTransaction() {

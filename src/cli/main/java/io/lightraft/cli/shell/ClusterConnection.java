@@ -40,11 +40,16 @@ final class ClusterConnection {
     /** Returns a call without a time limit, which ends with {@link #cancel}. */
     Call newCall() {
         Call call = new Call(Deadline.NONE);
+        watch(call);
+        return call;
+    }
+
+    /** Makes {@link #cancel} end this call. */
+    void watch(Call call) {
         running = call;
         if (cancelled) {
             call.cancel();
         }
-        return call;
     }
 
     /**

@@ -1,10 +1,12 @@
 package io.lightraft.cli.shell;
 
 import io.lightraft.server.shell.StatementReader;
+import io.lightraft.sql.schema.SqlDialect;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jline.reader.CompletingParsedLine;
 import org.jline.reader.EOFError;
@@ -12,7 +14,7 @@ import org.jline.reader.ParsedLine;
 import org.jline.reader.Parser;
 
 /** Tells JLine whether Enter ends the input or only a line of it, and which word to complete. */
-record InputParser(BooleanSupplier lineByLine) implements Parser {
+record InputParser(BooleanSupplier lineByLine, Supplier<SqlDialect> dialect) implements Parser {
 
     private static final Pattern PLAIN_NAME = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_$]*");
 
@@ -92,8 +94,8 @@ record InputParser(BooleanSupplier lineByLine) implements Parser {
     }
 
     /** Asks the reader that will run the text, so that the two can't disagree. */
-    private static boolean continues(String text) {
-        LastLine last = new LastLine();
+    private boolean continues(String text) {
+        LastLine last = new LastLine(dialect.get());
         byte[] bytes = (text + "\n").getBytes(StandardCharsets.UTF_8);
         try (StatementReader reader = ClientShell.reader(last)) {
             reader.take(bytes, bytes.length);
@@ -105,7 +107,17 @@ record InputParser(BooleanSupplier lineByLine) implements Parser {
 
     private static final class LastLine implements StatementReader.Receiver {
 
+        private final SqlDialect dialect;
         private boolean continues;
+
+        LastLine(SqlDialect dialect) {
+            this.dialect = dialect;
+        }
+
+        @Override
+        public SqlDialect dialect() {
+            return dialect;
+        }
 
         @Override
         public void statement(String sql, int line) {}

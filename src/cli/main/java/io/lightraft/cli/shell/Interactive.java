@@ -99,10 +99,11 @@ final class Interactive {
                 connection.cancel();
             });
             Completion completion = new Completion(connection, shell.commands());
-            LineReader editor = editor(terminal, new InputParser(shell::isLineByLine), completion, out);
+            LineReader editor =
+                    editor(terminal, new InputParser(shell::isLineByLine, client::dialect), completion, out);
             repairKeyMaps(editor);
             out.notice("Connected to " + connection.address() + ". End each statement with a semicolon."
-                    + " Type .help for help, and Ctrl-D to leave.\n");
+                    + " Type .help for help, and Ctrl-D to leave.\n" + shell.describeDialect());
             shell.lineEnded(false);
             while (!shell.isOver()) {
                 out.flush();

@@ -5,6 +5,7 @@ import io.lightraft.cli.command.ExitCode;
 import io.lightraft.cli.command.StandardStreams;
 import io.lightraft.cli.command.TerminalStream;
 import io.lightraft.cli.remote.RemoteCommand;
+import io.lightraft.server.dialect.DriverSql;
 import io.lightraft.server.format.OutputMode;
 import io.lightraft.server.shell.QueryShell;
 import io.lightraft.server.shell.ShellOutput;
@@ -23,6 +24,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -101,9 +103,10 @@ public final class SqlCommand extends RemoteCommand {
         ShellSettings settings = new ShellSettings(ReadOptions.DEFAULT.timeout());
         RemoteSession session = new RemoteSession(connection, settings::readOptions, logIn(connection));
         connection.learnMembers();
-        Thread hook = rollBackOnShutdown(connection, session);
+        DriverSql driver = new DriverSql(new ShellStream.Cluster(connection, settings::readOptions), Map.of());
+        Thread hook = rollBackOnShutdown(connection, session, driver);
         try {
-            ClientShell client = new ClientShell(connection, session, settings, output, errors);
+            ClientShell client = new ClientShell(connection, session, driver, settings, output, errors);
             return interactive ? Interactive.run(client, connection, output) : runScript(client, texts, output);
         } catch (StandardOutput.Failure e) {
             if (e.isClosedPipe()) {
@@ -111,6 +114,7 @@ public final class SqlCommand extends RemoteCommand {
             }
             throw e;
         } finally {
+            driver.close();
             session.disconnect();
             session.end();
             removeShutdownHook(hook);
@@ -132,10 +136,11 @@ public final class SqlCommand extends RemoteCommand {
     }
 
     /** Adds a hook. Otherwise the transaction of a shell that is killed would block other writers until its timeout. */
-    private static Thread rollBackOnShutdown(ClusterConnection connection, RemoteSession session) {
+    private static Thread rollBackOnShutdown(ClusterConnection connection, RemoteSession session, DriverSql driver) {
         Thread hook = new Thread(
                 () -> {
                     connection.cancel(); // first, so that no statement runs after the rollback
+                    driver.close();
                     session.end();
                 },
                 "shell-shutdown");

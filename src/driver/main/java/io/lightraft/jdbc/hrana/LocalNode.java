@@ -1,6 +1,6 @@
 package io.lightraft.jdbc.hrana;
 
-/** A node in this process, which the driver uses without a network connection. The starter implements it. */
+/** A node whose streams this process provides, so that the driver doesn't connect by itself. */
 public interface LocalNode {
 
     /** The reason that is given for whatever fails because the node is stopped. */
@@ -18,4 +18,9 @@ public interface LocalNode {
      * transactions must take the write lock when they begin.
      */
     boolean changesSchema();
+
+    /** Identifies the cluster. Connections to the same one share what they know of it. */
+    default Object cluster() {
+        return this;
+    }
 }

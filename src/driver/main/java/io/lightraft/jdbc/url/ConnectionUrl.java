@@ -77,7 +77,8 @@ public final class ConnectionUrl {
             implyPostgresql();
         }
         this.zone = zone(get(Property.ZONE));
-        List<Host> hosts = local == null ? hosts(address) : List.of(new Host(LOCAL, System.identityHashCode(local)));
+        List<Host> hosts =
+                local == null ? hosts(address) : List.of(new Host(LOCAL, System.identityHashCode(local.cluster())));
         boolean upgrades = get(Property.PROTOCOL).equals("auto");
         this.cluster = new ClusterAddress(
                 hosts,

@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,7 +68,7 @@ record TargetTable(
     }
 
     boolean isForPostgresql() {
-        return SqlDialect.ofTables(Stream.of(definition.sql())) == SqlDialect.POSTGRESQL;
+        return SqlDialect.ofTables(List.of(definition.sql())).orElseThrow() == SqlDialect.POSTGRESQL;
     }
 
     boolean replacesOnConflict() {

@@ -47,6 +47,9 @@ public final class CellText {
         if (value instanceof byte[] blob) {
             return "X'" + HEX.formatHex(blob) + "'";
         }
+        if (value instanceof BigDecimal number) {
+            return number.toPlainString();
+        }
         return value instanceof Double real ? ofReal(real) : value.toString();
     }
 

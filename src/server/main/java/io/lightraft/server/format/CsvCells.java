@@ -3,6 +3,7 @@ package io.lightraft.server.format;
 import io.lightraft.common.BackslashEscapes;
 import io.lightraft.common.LiteralLookalikes;
 import io.lightraft.common.SpreadsheetText;
+import java.math.BigDecimal;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +58,7 @@ final class CsvCells {
             return inQuotes(text);
         }
         // Where spreadsheets expect semicolons, they expect decimal commas too.
-        boolean decimalComma = spreadsheet && value instanceof Double && separator.equals(";");
+        boolean decimalComma = spreadsheet && value instanceof Number && separator.equals(";");
         return decimalComma ? text.replace('.', ',') : quoted(text);
     }
 
@@ -84,7 +85,7 @@ final class CsvCells {
         if (value instanceof Double number) {
             return number == Double.NEGATIVE_INFINITY;
         }
-        return SpreadsheetText.needsApostrophe(text);
+        return !(value instanceof BigDecimal || value instanceof Boolean) && SpreadsheetText.needsApostrophe(text);
     }
 
     private String quoted(String text) {

@@ -2,6 +2,7 @@ package io.lightraft.server.format;
 
 import java.io.IOException;
 import java.io.Writer;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashSet;
@@ -69,6 +70,9 @@ final class JsonRows implements RowWriter {
         }
         if (value instanceof byte[] blob) {
             return '"' + Base64.getEncoder().encodeToString(blob) + '"';
+        }
+        if (value instanceof BigDecimal number) {
+            return number.toPlainString();
         }
         return value instanceof Double real ? CellText.ofNumber(real) : String.valueOf(value);
     }

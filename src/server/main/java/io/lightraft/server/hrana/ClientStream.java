@@ -1,5 +1,6 @@
 package io.lightraft.server.hrana;
 
+import io.lightraft.server.dialect.DriverSql;
 import io.lightraft.server.hrana.request.Stmt;
 import io.lightraft.sql.Session;
 import io.lightraft.sql.SqlEngine;
@@ -36,6 +37,12 @@ public final class ClientStream {
     /** Whether the client has begun a transaction, and has yet to end it. */
     private boolean begun;
 
+    /** Null unless the console's editor uses the stream. */
+    private volatile @Nullable ConsoleSession console;
+
+    /** The session whose user this stream runs for, if that is another one. */
+    private @Nullable Session owner;
+
     private boolean hasKey;
     private RequestOptions options = RequestOptions.NONE;
 
@@ -71,6 +78,33 @@ public final class ClientStream {
         this.engine = engine;
         this.session = session;
         this.expiredError = expiredError;
+    }
+
+    /** Creates a stream for direct use. Each request has the role and limits that the owner's user has at that time. */
+    public static ClientStream actingFor(Session owner, SqlEngine engine) {
+        ClientStream stream = new ClientStream(engine);
+        stream.owner = owner;
+        stream.session.actFor(owner);
+        return stream;
+    }
+
+    ConsoleSession console(DriverSql.Factory drivers) {
+        ConsoleSession known = console;
+        if (known == null) {
+            known = new ConsoleSession(this, drivers);
+            console = known;
+        }
+        return known;
+    }
+
+    private Optional<DriverSql> driver() {
+        return Optional.ofNullable(console).map(known -> known.driver);
+    }
+
+    /** Whether the engine has a transaction open for the stream, or the driver for its console. */
+    boolean hasOpenTransaction() {
+        return session.isInTransaction()
+                || driver().filter(DriverSql::isInTransaction).isPresent();
     }
 
     private static Session newSession() {
@@ -113,6 +147,9 @@ public final class ClientStream {
 
     /** Sets the options and the idempotency key, null for none, of the request that begins. */
     void beginRequest(RequestOptions requested, @Nullable String key) {
+        if (owner != null) {
+            session.actFor(owner);
+        }
         options = requested;
         hasKey = key != null;
         session.useKey(key);
@@ -146,6 +183,7 @@ public final class ClientStream {
     /** Cancels the statement that is running. May be called from any thread. */
     public void cancel() {
         session.cancel();
+        driver().ifPresent(DriverSql::cancel);
     }
 
     /** Like {@link #cancel}, but also for statements that have yet to start. Only {@link #end} may follow. */
@@ -155,6 +193,7 @@ public final class ClientStream {
 
     /** Ends the stream, and rolls back its open transaction. */
     public void end() {
+        driver().ifPresent(DriverSql::close);
         engine.close(session);
     }
 
@@ -175,7 +214,7 @@ public final class ClientStream {
 
     /** Whether the client has a transaction to end, even if a failure has already rolled it back. */
     public boolean isInTransaction() {
-        return begun || session.isInTransaction();
+        return begun || hasOpenTransaction();
     }
 
     /** The state of the transaction that the engine has open for the stream. */
@@ -209,7 +248,7 @@ public final class ClientStream {
 
     /** Estimates how much memory the stream takes. */
     long bytes() {
-        long bytes = OWN_BYTES;
+        long bytes = OWN_BYTES + (console == null ? 0 : ConsoleSession.BYTES);
         for (String text : texts.values()) {
             bytes += BYTES_PER_TEXT + text.length();
         }

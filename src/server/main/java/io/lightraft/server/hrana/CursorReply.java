@@ -1,10 +1,8 @@
 package io.lightraft.server.hrana;
 
 import io.lightraft.server.hrana.request.HranaRequestBody;
-import io.lightraft.sql.command.Column;
 import io.lightraft.sql.transaction.protocol.TransactionStatus;
 import java.io.IOException;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 
@@ -14,9 +12,10 @@ import tools.jackson.core.JsonGenerator;
  * it can continue on the leader. If the open transaction has only read, that line tells the driver that it may {@linkplain
  * ClientStreams#AFTER_COMMIT defer its COMMIT}.
  */
-final class CursorReply implements ReplyWriter, StepSink {
+final class CursorReply implements ReplyWriter {
 
     private final BatchRun batch;
+    private final CursorLines lines;
     private final @Nullable String nextBaton;
     private final JsonGenerator json;
     private final ClientStream stream;
@@ -35,17 +34,15 @@ final class CursorReply implements ReplyWriter, StepSink {
             CachedReadiness node) {
         this.stream = stream;
         this.node = node;
-        batch = new BatchRun(stream, body.batch(), this);
+        lines = new CursorLines(json);
+        batch = new BatchRun(stream, body.batch(), lines);
         this.nextBaton = nextBaton;
         this.json = json;
     }
 
     @Override
     public void writeResults() throws IOException {
-        json.writeStartObject();
-        json.writeStringProperty("baton", nextBaton);
-        json.writeNullProperty("base_url");
-        json.writeEndObject();
+        lines.baton(nextBaton);
         DriverHints hints = new DriverHints(stream, node);
         batch.runSteps();
         if (stream.options().driver()) {
@@ -55,46 +52,9 @@ final class CursorReply implements ReplyWriter, StepSink {
         }
     }
 
-    private void begin(String type) {
-        json.writeStartObject();
-        json.writeStringProperty("type", type);
-    }
-
-    @Override
-    public void columns(int step, List<Column> columns) {
-        begin("step_begin");
-        json.writeNumberProperty("step", step);
-        Json.writeColumns(json, columns);
-        json.writeEndObject();
-    }
-
-    @Override
-    public void row(@Nullable Object[] values) {
-        begin("row");
-        json.writeName("row");
-        Json.writeRow(json, values);
-        json.writeEndObject();
-    }
-
-    @Override
-    public void done(long rowsAffected, @Nullable Long insertedRowid) {
-        begin("step_end");
-        Json.writeCounts(json, rowsAffected, insertedRowid);
-        json.writeEndObject();
-    }
-
-    @Override
-    public void failed(int step, HranaError error) {
-        begin("step_error");
-        json.writeNumberProperty("step", step);
-        json.writeName("error");
-        error.writeTo(json);
-        json.writeEndObject();
-    }
-
     @Override
     public void finish(@Nullable String baseUrl) {
-        begin("replication_index");
+        lines.begin("replication_index");
         json.writeNullProperty("replication_index");
         if (transaction != null) {
             json.writeNumberProperty("transaction_state", Frames.codeOf(transaction));

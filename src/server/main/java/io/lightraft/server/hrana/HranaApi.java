@@ -9,8 +9,10 @@ import io.lightraft.server.NodeClient;
 import io.lightraft.server.access.Login;
 import io.lightraft.server.access.Route;
 import io.lightraft.server.access.UserRole;
+import io.lightraft.server.dialect.DriverSql;
 import io.lightraft.server.parameter.Parameters;
 import io.lightraft.sql.SqlEngine;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -131,6 +133,15 @@ public final class HranaApi implements AutoCloseable {
     /** The routes. Users who may only read get streams that only read. */
     public List<Route> routes() {
         return routes;
+    }
+
+    /**
+     * Returns the routes of the console's editor.
+     *
+     * @param directory where a long download waits until it is complete
+     */
+    public List<Route> consoleRoutes(DriverSql.Factory drivers, Path directory) {
+        return new ConsoleApi(this::handler, streams, forwarding, bodies, clients, drivers, directory).routes();
     }
 
     /** How many streams wait for their next request, or belong to a connection of the driver. */

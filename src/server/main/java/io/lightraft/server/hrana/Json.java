@@ -5,6 +5,7 @@ import io.lightraft.server.JsonErrors;
 import io.lightraft.server.hrana.request.HranaRequestBody;
 import io.lightraft.sql.command.Column;
 import java.io.OutputStream;
+import java.math.BigDecimal;
 import java.util.Base64;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -160,6 +161,9 @@ final class Json {
             } else {
                 json.writeNumber(number);
             }
+        } else if (value instanceof BigDecimal number) { // only the console gets these
+            json.writeStringProperty("type", "decimal");
+            json.writeStringProperty("value", number.toPlainString());
         } else if (value instanceof byte[] blob) {
             json.writeStringProperty("type", "blob");
             json.writeStringProperty("base64", BASE64.encodeToString(blob));

@@ -1,6 +1,7 @@
 package io.lightraft.server.hrana;
 
 import io.lightraft.node.api.ReplicaException;
+import io.lightraft.server.http.CsvDownload;
 import io.lightraft.server.parameter.Arguments;
 import io.lightraft.server.parameter.InvalidParameterException;
 import io.lightraft.server.parameter.Parameter;
@@ -11,6 +12,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +39,12 @@ record RequestOptions(ReadOptions reading, boolean driver) {
                     Parameter.text("auth_token"),
                     Parameter.text("jwt"),
                     Parameter.flag("tls")));
+
+    private static final Map<String, Parameters> OF_CONSOLE = Map.of(
+            ConsoleApi.SQL,
+            Parameters.of(TIMEOUT, Parameter.LEVEL, ConsoleApi.DIALECT, ConsoleApi.ROWS),
+            ConsoleApi.CSV,
+            Parameters.of(TIMEOUT, Parameter.LEVEL, ConsoleApi.DIALECT).and(CsvDownload.PARAMETERS));
 
     /**
      * Reads the options of a request.
@@ -81,7 +89,7 @@ record RequestOptions(ReadOptions reading, boolean driver) {
     /** @throws HranaException if a parameter of the URL is unknown or invalid */
     static Arguments arguments(HttpServletRequest request) {
         try {
-            return PARAMETERS.read(request);
+            return OF_CONSOLE.getOrDefault(request.getRequestURI(), PARAMETERS).read(request);
         } catch (InvalidParameterException e) {
             throw new HranaException(e.text(), "ARGS_INVALID");
         }

@@ -78,13 +78,11 @@ final class StreamHandler implements HttpRequestHandler {
             });
         } catch (JacksonIOException e) {
             throw e.getCause(); // the client is gone
-        } catch (BodyReader.BodyTooLongException e) {
-            refuse(response, HttpServletResponse.SC_REQUEST_ENTITY_TOO_LARGE, HranaError.tooLong(e));
         } catch (RuntimeException e) {
             if (response.isCommitted()) {
                 throw e;
             }
-            refuse(response, status(e), HranaError.of(e));
+            refuse(response, e);
         }
     }
 
@@ -110,7 +108,8 @@ final class StreamHandler implements HttpRequestHandler {
             }
             stream = streams.take(baton);
         } catch (HranaException e) {
-            if (!request.getRequestURI().startsWith(V3_PREFIX)) {
+            String path = request.getRequestURI();
+            if (!path.startsWith(V3_PREFIX) && !path.equals(ConsoleApi.SQL)) {
                 throw e;
             }
             stream = streams.expiredStream(e);
@@ -175,7 +174,7 @@ final class StreamHandler implements HttpRequestHandler {
             ReplyWriter reply = replies.kind.to(body, stream, closes ? null : nextBaton, json);
             reply.writeResults();
             stopWatching.run(); // before another request can use the stream
-            if (stream.session.isInTransaction()
+            if (stream.hasOpenTransaction()
                     && (running.blocksOthersForSilentClient() || hasClientLeft(request, startNanos))) {
                 response.flushBuffer(); // so that Tomcat breaks the connection, rather than answering 500
                 throw new IOException("the client disconnected, and its open transaction would block other writers");
@@ -205,6 +204,14 @@ final class StreamHandler implements HttpRequestHandler {
 
     private boolean hasClientLeft(HttpServletRequest request, long startNanos) {
         return System.nanoTime() - startNanos > QUICK_REPLY_NANOS && clients.isGone(request);
+    }
+
+    static void refuse(HttpServletResponse response, RuntimeException failure) throws IOException {
+        if (failure instanceof BodyReader.BodyTooLongException tooLong) {
+            refuse(response, HttpServletResponse.SC_REQUEST_ENTITY_TOO_LARGE, HranaError.tooLong(tooLong));
+        } else {
+            refuse(response, status(failure), HranaError.of(failure));
+        }
     }
 
     /** Refuses a request. The text is sent as both "message" and "error", as clients differ in which they read. */

@@ -35,7 +35,7 @@ final class CsvReply implements ResultSink {
     private static final Parameter<Boolean> EXCEL = Parameter.flag("excel");
     private static final Parameter<Boolean> EXACT = Parameter.flag("exact");
     private static final Parameter<Boolean> NO_HEADERS = Parameter.flag("noheaders");
-    private static final Parameter<String> SEPARATOR = Parameter.choice("separator", ",", ";", "|", "\t");
+    static final Parameter<String> SEPARATOR = Parameter.choice("separator", ",", ";", "|", "\t");
     static final List<Parameter<?>> PARAMETERS = List.of(EXCEL, EXACT, NO_HEADERS, SEPARATOR);
 
     private final OutputFormat format = new OutputFormat();
@@ -43,8 +43,8 @@ final class CsvReply implements ResultSink {
     private @Nullable RowWriter rows;
     private @Nullable HttpError failure;
 
-    private CsvReply(Arguments query, OutputStream body) {
-        format.mode(query.isOn(EXCEL) ? OutputMode.EXCEL : OutputMode.CSV, query.isOn(EXACT));
+    private CsvReply(Arguments query, boolean excel, OutputStream body) {
+        format.mode(excel ? OutputMode.EXCEL : OutputMode.CSV, query.isOn(EXACT));
         format.headers(!query.isOn(NO_HEADERS));
         format.lineEnd("\r\n");
         String separator = query.get(SEPARATOR);
@@ -87,9 +87,14 @@ final class CsvReply implements ResultSink {
     /** @param directory where a long result waits until it is complete */
     static void send(Arguments query, HttpServletResponse response, Path directory, Replies.Work work)
             throws IOException {
+        send(query, query.isOn(EXCEL), response, directory, work);
+    }
+
+    static void send(Arguments query, boolean excel, HttpServletResponse response, Path directory, Replies.Work work)
+            throws IOException {
         response.setContentType("text/csv; charset=utf-8");
         SpooledReply.send(response, directory, body -> {
-            CsvReply reply = new CsvReply(query, body);
+            CsvReply reply = new CsvReply(query, excel, body);
             work.run(reply);
             if (reply.failure != null) {
                 throw reply.failure;

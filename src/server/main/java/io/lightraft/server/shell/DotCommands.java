@@ -30,6 +30,8 @@ final class DotCommands {
                                   none 2s: fail if the last contact with the leader is older
             .continue             let writes run again. After the cluster refuses or fails a write,
                                   later writes are skipped, because they may depend on it
+            .dialect [NAME]       show or set the SQL of this session: sqlite or postgresql-15;
+                                  postgresql-15 zone=Europe/Berlin: if the application's URL has that
             .errorcodes [on|off]  on: a statement's error begins with its code, as in [SQLITE_BUSY]
             .exit                 end the session
             .help                 this text
@@ -57,10 +59,10 @@ final class DotCommands {
 
     private static final Set<String> WITHOUT_ARGUMENT = Set.of(".continue", ".nodes", ".status");
 
-    /** Commands of sqlite3 that are accepted and do nothing: they change how it prints, or what it protects. */
+    /** Commands of sqlite3 and psql that are accepted and do nothing: they change how those print, or what they protect. */
     private static final Set<String> WITHOUT_EFFECT =
             Set.of((".binary .changes .connection .crlf .crnl .dbconfig .echo .eqp .explain .log"
-                            + " .progress .prompt .scanstats .stats .timeout .trace .width")
+                            + " .progress .prompt .scanstats .stats .timeout .trace .width \\restrict \\unrestrict")
                     .split(" "));
 
     private final ShellBackend backend;
@@ -69,6 +71,7 @@ final class DotCommands {
     private final Failures failures;
     private final SchemaCommands schema;
     private final ParameterCommands parameters;
+    private final DialectCommands dialects;
     private final FormatCommands formats;
     private final ShellOutput out;
 
@@ -78,7 +81,9 @@ final class DotCommands {
             ShellSettings settings,
             Failures failures,
             ParameterCommands parameters,
+            DialectCommands dialects,
             ShellOutput out) {
+        this.dialects = dialects;
         this.parameters = parameters;
         this.backend = backend;
         this.host = host;
@@ -110,6 +115,8 @@ final class DotCommands {
             case ".consistency" -> consistency(argument, printer);
             case ".databases" -> schema.listDatabases(printer);
             case ".continue" -> out.notice(failures.resume());
+            case ".dialect" ->
+                dialects.run(typed.words(), backend.isInTransaction() || failures.lostTransaction(), printer);
             case ".errorcodes" -> out.showErrorCodes(readSwitch(command, argument, out.showsErrorCodes(), printer));
             case ".fullschema" -> schema.print("", printer);
             case ".help" -> help(argument, printer);

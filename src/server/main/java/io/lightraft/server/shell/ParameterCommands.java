@@ -1,5 +1,6 @@
 package io.lightraft.server.shell;
 
+import io.lightraft.server.dialect.PostgresText;
 import io.lightraft.sql.api.ResultSink;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
@@ -24,19 +25,19 @@ final class ParameterCommands {
 
     private record Value(@Nullable Object value, String quoted) {}
 
-    private final ShellBackend backend;
+    private final DialectBackend backend;
     private final Writer out;
     private final Map<String, Value> values = new TreeMap<>();
     private boolean used;
 
-    ParameterCommands(ShellBackend backend, Writer out) {
+    ParameterCommands(DialectBackend backend, Writer out) {
         this.backend = backend;
         this.out = out;
     }
 
     /** Gives a statement the values that the session has set. */
     Statement bind(Statement statement) {
-        List<String> names = used ? Parameters.names(statement.sql()) : List.of();
+        List<String> names = used ? namesIn(statement.sql()) : List.of();
         if (names.isEmpty()) {
             return statement;
         }
@@ -46,6 +47,10 @@ final class ParameterCommands {
             ofStatement.add(value == null ? null : value.value);
         }
         return new Statement(statement.sql(), ofStatement, Map.of());
+    }
+
+    private List<String> namesIn(String sql) {
+        return backend.isPostgresql() ? PostgresText.parameters(sql) : Parameters.names(sql);
     }
 
     void run(String argument, ResultPrinter table) throws IOException {

@@ -2,12 +2,14 @@ package io.lightraft.server.shell;
 
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.api.ResultSink;
+import io.lightraft.sql.api.SqlFailure;
 import io.lightraft.sql.command.Column;
 import io.lightraft.sql.command.ErrorCode;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.plan.QueuedStatement;
+import io.lightraft.sql.schema.SqlDialect;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.TransactionControl;
 import java.io.IOException;
@@ -33,13 +35,14 @@ public final class QueryShell implements StatementReader.Receiver {
         void feed() throws IOException;
     }
 
-    private final ShellBackend backend;
+    private final DialectBackend backend;
     private final ShellHost host;
     private final ShellOutput out;
     private final ShellSettings settings;
     private final Failures failures;
     private final Prompt prompt;
     private final ParameterCommands parameters;
+    private final DialectCommands dialects;
     private final DotCommands dotCommands;
     /** The statement that was queued last. */
     private @Nullable TypedStatement last;
@@ -48,7 +51,7 @@ public final class QueryShell implements StatementReader.Receiver {
 
     private long startNanos;
 
-    public QueryShell(ShellBackend backend, ShellHost host, ShellSettings settings, ShellOutput out) {
+    public QueryShell(DialectBackend backend, ShellHost host, ShellSettings settings, ShellOutput out) {
         this.backend = backend;
         this.host = host;
         this.settings = settings;
@@ -56,8 +59,26 @@ public final class QueryShell implements StatementReader.Receiver {
         this.failures = new Failures(host.hasFiles());
         this.prompt = new Prompt(backend, failures, out, host);
         this.parameters = new ParameterCommands(backend, out);
-        this.dotCommands = new DotCommands(backend, host, settings, failures, parameters, out);
+        this.dialects = new DialectCommands(backend, out);
+        this.dotCommands = new DotCommands(backend, host, settings, failures, parameters, dialects, out);
         out.onFileFailure(failures::notSaved);
+    }
+
+    /** Returns the greeting's line about the dialect and the zone. It is empty until a needed login has succeeded. */
+    public String describeDialect() {
+        if (host.missingLogin() != null) {
+            return "";
+        }
+        backend.dialect().look();
+        return dialects.description();
+    }
+
+    @Override
+    public SqlDialect dialect() throws IOException {
+        if (!backend.dialect().isSettled() && host.missingLogin() == null) {
+            dialects.following(backend.dialect()::look);
+        }
+        return backend.dialect().current();
     }
 
     /** Returns the names of the dot commands. */
@@ -104,12 +125,38 @@ public final class QueryShell implements StatementReader.Receiver {
         if (sql.isEmpty() || !isLoggedIn()) {
             return;
         }
-        TypedStatement typed = TypedStatement.of(parameters.bind(Statement.of(sql)), line);
+        if (!backend.dialect().isSettled() && !findDialect(sql, line)) {
+            return;
+        }
+        dialects.beforeStatement(sql, line);
+        Statement given = parameters.bind(Statement.of(sql));
+        TypedStatement typed =
+                backend.isPostgresql() ? TypedStatement.ofPostgresql(given, line) : TypedStatement.of(given, line);
         boolean beginsLine = last == null || last.endsLine();
         last = typed;
         backend.add(new QueuedInput(typed, beginsLine));
         if (!typed.parsed().control().isNone()) {
             runPending(); // a COMMIT that waits would keep the write lock
+        }
+        dialects.afterStatement(typed);
+    }
+
+    /** Returns whether the statement can run. If the node can't tell in which dialect, that is the statement's failure. */
+    private boolean findDialect(String sql, int line) throws IOException {
+        TypedStatement typed = TypedStatement.ofPostgresql(Statement.of(sql), line);
+        runPending();
+        if (isOver() || !failures.mayRun(typed)) {
+            return true;
+        }
+        try {
+            out.flush(); // it may take long
+            dialects.following(
+                    () -> backend.dialect().beforeStatement(typed.parsed().onlyReads()));
+            return true;
+        } catch (ReplicaException | SqlFailure e) {
+            wasInTransaction = false;
+            new QueuedInput(typed, true).report(e);
+            return false;
         }
     }
 
@@ -133,6 +180,8 @@ public final class QueryShell implements StatementReader.Receiver {
     private static void report(Throwable thrown, ResultSink sink) throws IOException {
         if (thrown instanceof ReplicaException failure) {
             sink.failed(ErrorCode.of(failure), String.valueOf(thrown.getMessage()));
+        } else if (thrown instanceof SqlFailure failure) {
+            sink.failed(failure.code(), String.valueOf(thrown.getMessage()));
         } else if (thrown instanceof OutOfMemoryError) {
             // Usually caused by a few huge values, which are free again now. Neither session nor node has to end.
             LOG.error("A statement ran out of memory: {}", thrown.getMessage());
@@ -161,6 +210,7 @@ public final class QueryShell implements StatementReader.Receiver {
         startNanos = System.nanoTime();
         try {
             dotCommands.dispatch(typed, printer);
+            dialect(); // a login may have shown it
         } catch (RuntimeException | OutOfMemoryError e) {
             report(e, printer);
         }
@@ -275,7 +325,9 @@ public final class QueryShell implements StatementReader.Receiver {
                 printPrompts();
                 return false;
             }
-            String whyNotCommitted = failures.commits(control) ? failures.whyNotCommitted() : null;
+            // The driver refuses to commit what it has aborted, with the error that the application would get.
+            boolean commits = failures.commits(control) && !backend.driver().isAborted();
+            String whyNotCommitted = commits ? failures.whyNotCommitted() : null;
             if (whyNotCommitted != null) {
                 backend.rollBack();
                 printer.failed(SqlErrors.REFUSED, whyNotCommitted);

@@ -3,7 +3,10 @@ package io.lightraft.server.shell;
 import io.lightraft.load.MySqlEscapes;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.server.RequestMemory;
+import io.lightraft.server.dialect.PostgresScanner;
 import io.lightraft.sql.memory.HeapCost;
+import io.lightraft.sql.schema.SqlDialect;
+import io.lightraft.sql.text.StatementEnd;
 import io.lightraft.sql.text.StatementScanner;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -37,6 +40,11 @@ public final class StatementReader implements AutoCloseable {
          * @param withinStatement whether a statement or a comment continues on the next line
          */
         void lineEnded(boolean withinStatement) throws IOException;
+
+        /** Returns the dialect of the statement that begins now. */
+        default SqlDialect dialect() throws IOException {
+            return SqlDialect.SQLITE;
+        }
 
         /** Whether a line ends a statement as a semicolon does. */
         boolean isLineByLine();
@@ -80,7 +88,10 @@ public final class StatementReader implements AutoCloseable {
     private final RequestMemory memory;
     private final Duration timeout;
     private final Receiver receiver;
-    private StatementScanner scanner = new StatementScanner();
+    private StatementEnd scanner = new StatementScanner();
+
+    /** Whether only whitespace has come since the last statement, so that the next one's dialect is still open. */
+    private boolean isBetweenStatements = true;
 
     private byte[] text = new byte[USUAL_BYTES];
     private int length;
@@ -176,6 +187,12 @@ public final class StatementReader implements AutoCloseable {
         if (opening.length() < OPENING_BYTES && !scanner.isWithinQuotes()) {
             opening.append((char) b);
         }
+        if (isBetweenStatements && !Character.isWhitespace(b)) {
+            isBetweenStatements = false;
+            if (b != '.' && receiver.dialect() == SqlDialect.POSTGRESQL) {
+                scanner = new PostgresScanner();
+            }
+        }
         boolean newline = b == '\n';
         if (newline && length > prefix && text[length - 1] == '\r') {
             length--; // drops the CR even within string literals, as sqlite3's shell does
@@ -199,10 +216,10 @@ public final class StatementReader implements AutoCloseable {
             finish();
         } else if (scanner.hasBegun()) {
             add(b);
-            inCommand = length == 1 && (b == '.' || b == '#');
+            inCommand = length == 1 && (b == '.' || b == '#' || (b == '\\' && scanner instanceof PostgresScanner));
             if (b == 0xBF && isByteOrderMark()) {
                 length = prefix;
-                scanner = new StatementScanner();
+                expectStatement();
             }
         } else {
             length = prefix;
@@ -214,6 +231,11 @@ public final class StatementReader implements AutoCloseable {
             line++;
             receiver.lineEnded(length > 0 || scanner.isWithinComment());
         }
+    }
+
+    private void expectStatement() {
+        scanner = new StatementScanner();
+        isBetweenStatements = true;
     }
 
     private void add(int b) throws UnusableInputException {
@@ -287,7 +309,7 @@ public final class StatementReader implements AutoCloseable {
         length = 0;
         prefix = 0;
         inCommand = false;
-        scanner = new StatementScanner();
+        expectStatement();
         try {
             if (!problem.isEmpty()) {
                 receiver.unreadable(problem + ". The statement was not run.", sent, firstLine);
@@ -343,7 +365,7 @@ public final class StatementReader implements AutoCloseable {
         if (length > 0) {
             finish();
         }
-        scanner = new StatementScanner();
+        expectStatement();
     }
 
     /** Handles the end of the input. A last command runs without a line break, but a statement needs its semicolon. */

@@ -1,5 +1,6 @@
 package io.lightraft.server.shell;
 
+import io.lightraft.server.dialect.PostgresText;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.text.SqlText;
@@ -23,6 +24,10 @@ record TypedStatement(Statement given, ParsedStatement parsed, int line, StringB
                 parsed.size() == 1 ? parsed.get(0) : ParsedStatement.of(SqlText.parse(given.sql())),
                 line,
                 new StringBuilder(1));
+    }
+
+    static TypedStatement ofPostgresql(Statement given, int line) {
+        return new TypedStatement(given, PostgresText.outline(given.sql()), line, new StringBuilder(1));
     }
 
     /** Whether this is the last statement on its line. False until the end of that line has arrived. */

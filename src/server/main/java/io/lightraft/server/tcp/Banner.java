@@ -1,6 +1,6 @@
 package io.lightraft.server.tcp;
 
-import io.lightraft.common.NodeId;
+import io.lightraft.node.api.ReplicaStatus;
 
 /** The greeting that an nc session begins with. */
 final class Banner {
@@ -16,8 +16,11 @@ final class Banner {
 
     private Banner() {}
 
-    static String of(NodeId nodeId, boolean needsLogin) {
-        return LOGO + "\nConnected to node " + nodeId + "\nEnd each statement with a semicolon. Type .help for help.\n"
-                + (needsLogin ? "First " + SessionLogin.HOW + ".\n" : "");
+    /** @param dialect a line, or nothing */
+    static String of(ReplicaStatus status, String dialect, boolean needsLogin) {
+        String waiting = status.waitsFor() == null ? "" : "Not ready: " + status.waitsFor() + ".\n";
+        return LOGO + "\nConnected to node " + status.nodeId() + "\n" + dialect
+                + "End each statement with a semicolon. Type .help for help.\n"
+                + (needsLogin ? "First " + SessionLogin.HOW + ".\n" : waiting);
     }
 }

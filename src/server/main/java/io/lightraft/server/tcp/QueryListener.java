@@ -8,6 +8,7 @@ import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.server.RequestMemory;
 import io.lightraft.server.access.Login;
+import io.lightraft.server.dialect.DriverSql;
 import io.lightraft.server.format.Ansi;
 import io.lightraft.sql.SqlEngine;
 import io.lightraft.sql.memory.HeapBudget;
@@ -56,6 +57,7 @@ public final class QueryListener {
     private final String bindAddress;
     private final int bindPort;
     private final SqlEngine engine;
+    private final DriverSql.Factory drivers;
     private final RequestMemory memory;
     private final Supplier<ReplicaStatus> status;
     private final QueryListenerOptions options;
@@ -84,6 +86,7 @@ public final class QueryListener {
     public QueryListener(
             Binding binding,
             SqlEngine engine,
+            DriverSql.Factory drivers,
             RequestMemory memory,
             Supplier<ReplicaStatus> status,
             QueryListenerOptions options,
@@ -92,6 +95,7 @@ public final class QueryListener {
         this.bindAddress = binding.host();
         this.bindPort = binding.port();
         this.engine = engine;
+        this.drivers = drivers;
         this.memory = memory;
         this.status = status;
         this.options = options;
@@ -109,7 +113,7 @@ public final class QueryListener {
         NodeId nodeId = status.get().nodeId();
         SessionThreads threads = new SessionThreads(nodeId);
         QuerySession.Shared shared =
-                new QuerySession.Shared(nodeId, engine, memory, status, options, login, refusedCertificates);
+                new QuerySession.Shared(engine, memory, status, options, login, refusedCertificates, drivers);
         acceptor = startThread(nodeId, "accept", () -> accept(shared, threads));
         Thread unused = startThread(nodeId, "watchdog", this::watch);
         LOG.debug("Listening for nc clients on {}:{}", bindAddress, port());

@@ -1,11 +1,14 @@
 package io.lightraft.server.tcp;
 
-import io.lightraft.common.NodeId;
 import io.lightraft.common.tls.RefusedCertificates;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.server.RequestMemory;
 import io.lightraft.server.access.Login;
+import io.lightraft.server.dialect.DriverSql;
+import io.lightraft.server.dialect.EngineDatabase;
+import io.lightraft.server.dialect.SessionDialect;
 import io.lightraft.server.format.Ansi;
+import io.lightraft.server.shell.DialectBackend;
 import io.lightraft.server.shell.QueryShell;
 import io.lightraft.server.shell.ShellOutput;
 import io.lightraft.server.shell.ShellSettings;
@@ -51,11 +54,12 @@ final class QuerySession implements Runnable {
 
     private final Socket wire;
     private final Socket socket;
-    private final NodeId nodeId;
     private final RefusedCertificates refusedCertificates;
     private final SessionThreads threads;
     private final SqlEngine engine;
     private final Session session = new Session();
+    private final DriverSql driver;
+    private final Supplier<ReplicaStatus> status;
     private final StatementReader reader;
     private final WatchedOutput watchedOutput;
     private final Writer out;
@@ -73,13 +77,13 @@ final class QuerySession implements Runnable {
 
     /** What all sessions of a listener share. */
     record Shared(
-            NodeId nodeId,
             SqlEngine engine,
             RequestMemory memory,
             Supplier<ReplicaStatus> status,
             QueryListenerOptions options,
             Login login,
-            RefusedCertificates refusedCertificates) {}
+            RefusedCertificates refusedCertificates,
+            DriverSql.Factory drivers) {}
 
     /**
      * Creates the session of an accepted connection.
@@ -93,7 +97,6 @@ final class QuerySession implements Runnable {
         socket.setSendBufferSize(SEND_BUFFER_BYTES);
         this.wire = wire;
         this.socket = socket;
-        this.nodeId = shared.nodeId();
         this.refusedCertificates = shared.refusedCertificates();
         this.threads = threads;
         this.engine = shared.engine();
@@ -103,8 +106,13 @@ final class QuerySession implements Runnable {
                 shared.login(), session, socket.getInetAddress().getHostAddress());
         Duration timeout = Duration.ofMillis(shared.options().statementTimeoutMillis());
         ShellSettings settings = new ShellSettings(timeout);
+        this.status = shared.status();
+        this.driver = shared.drivers().open(session, settings::readOptions);
         this.shell = new QueryShell(
-                new EngineBackend(engine, session, shared.status(), settings::readOptions),
+                new DialectBackend(
+                        new EngineBackend(engine, session, status, settings::readOptions),
+                        driver,
+                        new SessionDialect(new EngineDatabase(engine, settings::readOptions))),
                 new NodeHost(this.login, out, () -> stopping),
                 settings,
                 new ShellOutput(out, out, true));
@@ -115,7 +123,7 @@ final class QuerySession implements Runnable {
     public void run() {
         try (wire) {
             shakeHands();
-            out.write(Banner.of(nodeId, login.isMissing()));
+            work(() -> out.write(Banner.of(status.get(), shell.describeDialect(), login.isMissing())));
             runInput();
             out.flush();
             hangUp(socket);
@@ -205,6 +213,7 @@ final class QuerySession implements Runnable {
 
     private void close() {
         try {
+            driver.close();
             engine.close(session);
         } catch (RuntimeException e) {
             LOG.debug("Failed to end a session's transaction: {}", e.toString());
@@ -241,6 +250,7 @@ final class QuerySession implements Runnable {
     /** Ends the statement that runs now, if any. Its client is told what became of it. */
     void cancel() {
         session.cancel();
+        driver.cancel();
     }
 
     boolean awaitEnd(long nanos) throws InterruptedException {
@@ -273,7 +283,7 @@ final class QuerySession implements Runnable {
         } else if (working && watchedOutput.isSilentFor(IDLE_BEFORE_PROBE_NANOS) && hasLostClient(connections)) {
             LOG.debug("{} disconnected; cancelling its statement", socket.getRemoteSocketAddress());
             stopping = true;
-            session.cancel();
+            cancel();
         }
     }
 

@@ -19,6 +19,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -92,6 +93,7 @@ class StartupFailureTests {
                         Set.of(NodeOptions.Port.values()),
                         version -> true,
                         HowTo.SERVER,
+                        Map.of(),
                         cause -> {},
                         null);
                 Throwable failure = catchThrowable(() -> new Node(cluster, node, options).start());

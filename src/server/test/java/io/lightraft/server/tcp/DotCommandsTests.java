@@ -178,6 +178,7 @@ class DotCommandsTests extends ListenerTestSupport {
     @Test
     void levelNoneTakesALimitToHowOldItMayBe() throws IOException {
         try (NcClient client = connect()) {
+            client.ask(".dialect sqlite"); // or the search for the dialect would be the read that is too old
             assertThat(client.ask(".consistency none 500MS;")).isEmpty();
             assertThat(client.ask(".consistency")).isEqualTo("none 500ms\n");
             client.ask("SELECT 1");

@@ -8,6 +8,7 @@ import io.lightraft.node.api.ReplicaStatus.MemberStatus;
 import io.lightraft.server.RequestMemory;
 import io.lightraft.server.access.Login;
 import io.lightraft.server.access.TestUsers;
+import io.lightraft.server.local.OperatorNodes;
 import io.lightraft.sql.HookedEngine;
 import io.lightraft.sql.SingleNode;
 import io.lightraft.sql.connection.ClusterLimits;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -110,6 +112,7 @@ public abstract class ListenerTestSupport {
         QueryListener listener = new QueryListener(
                 new QueryListener.Binding("127.0.0.1", 0, tls),
                 engine,
+                new OperatorNodes(STATUS.nodeId(), engine, Map.of()),
                 RequestMemory.ofHeap(1),
                 () -> STATUS,
                 options,

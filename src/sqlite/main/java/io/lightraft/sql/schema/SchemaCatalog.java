@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -84,14 +85,18 @@ public final class SchemaCatalog {
         return known.contains(AsciiCase.lower(name));
     }
 
-    public SqlDialect dialect() {
+    /** Returns the dialect of the users' tables, or empty if there are none. */
+    public Optional<SqlDialect> dialect() {
         SqlDialect known = dialect;
         if (known == null) {
-            known = SqlDialect.ofTables(
-                    objects(SchemaObject.Type.TABLE).stream().map(SchemaObject::sql));
+            known = SqlDialect.ofTables(objects.stream()
+                            .filter(object -> object.type() == SchemaObject.Type.TABLE && !object.isInternal())
+                            .map(SchemaObject::sql)
+                            .toList())
+                    .orElse(null);
             dialect = known;
         }
-        return known;
+        return Optional.ofNullable(known);
     }
 
     /** Returns all objects in the order of their creation, including SQLite's and Lightraft's own. */

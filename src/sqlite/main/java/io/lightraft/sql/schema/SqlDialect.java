@@ -1,9 +1,9 @@
 package io.lightraft.sql.schema;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The SQL that a database's application speaks. The definitions of its tables tell, so a dump, a backup and the data of
@@ -27,9 +27,15 @@ public enum SqlDialect {
         this.option = option;
     }
 
-    /** Returns the dialect of a database. One table for PostgreSQL decides, as its full-text tables have no mark. */
-    public static SqlDialect ofTables(Stream<String> definitions) {
-        return definitions.anyMatch(sql -> MARKS.matcher(sql).find()) ? POSTGRESQL : SQLITE;
+    /**
+     * Returns the dialect of a database, or empty if it has no tables. One table for PostgreSQL decides, since sequences
+     * and full-text tables have no mark.
+     */
+    public static Optional<SqlDialect> ofTables(List<String> definitions) {
+        if (definitions.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(definitions.stream().anyMatch(MARKS.asPredicate()) ? POSTGRESQL : SQLITE);
     }
 
     public static Optional<SqlDialect> named(String name) {

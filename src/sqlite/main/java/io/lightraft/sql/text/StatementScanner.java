@@ -10,7 +10,7 @@ import java.util.Map;
  * ends a statement. Within CREATE TRIGGER, only the last semicolon of {@code ; END ;} does. This is the rule of
  * SQLite's own sqlite3_complete(), with EXPLAIN QUERY PLAN added. It works on UTF-8 bytes as well as on characters.
  */
-public final class StatementScanner {
+public final class StatementScanner implements StatementEnd {
 
     private enum Place {
         CODE,
@@ -102,7 +102,7 @@ public final class StatementScanner {
         return sql + (scanner.place == Place.LINE_COMMENT ? "\n;" : ";");
     }
 
-    /** Takes the next character, and says whether it is the semicolon that ends a statement. */
+    @Override
     public boolean endsAt(int c) {
         if (ended) {
             ended = false;
@@ -135,20 +135,22 @@ public final class StatementScanner {
     }
 
     /** Whether the current statement, or the one that just ended, has more than whitespace and comments. */
+    @Override
     public boolean hasBegun() {
         return begun || place == Place.DASH || place == Place.SLASH;
     }
 
-    /** Whether a string or a quoted name is still open. */
+    @Override
     public boolean isWithinQuotes() {
         return place == Place.QUOTES;
     }
 
-    /** Whether a block comment is still open. */
+    @Override
     public boolean isWithinComment() {
         return place == Place.BLOCK_COMMENT || place == Place.STAR_IN_COMMENT;
     }
 
+    @Override
     public boolean isWithinLineComment() {
         return place == Place.LINE_COMMENT;
     }

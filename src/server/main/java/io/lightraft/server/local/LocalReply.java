@@ -1,4 +1,4 @@
-package io.lightraft.embedded;
+package io.lightraft.server.local;
 
 import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.hrana.Column;

@@ -1,4 +1,4 @@
-package io.lightraft.embedded;
+package io.lightraft.server.local;
 
 import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.hrana.Column;
@@ -10,37 +10,50 @@ import io.lightraft.jdbc.hrana.NodeException.Reason;
 import io.lightraft.jdbc.hrana.RefusedException;
 import io.lightraft.jdbc.hrana.ReplyReader;
 import io.lightraft.jdbc.hrana.Step;
-import io.lightraft.server.access.ApplicationName;
-import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.ReadOptions;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A stream on a node in this process. There is no other node to switch to, so it waits until this one is ready. */
-final class LocalStream implements HranaStream {
+public final class LocalStream implements HranaStream {
 
-    /** How long migrations wait for a leader. They don't retry, so a failure keeps the application from starting. */
-    private static final long MIGRATION_NO_LEADER_TIMEOUT_MILLIS = 60_000;
+    /** The node, as one user of the driver sees it. */
+    public interface Host {
 
-    private final EmbeddedDriverNode node;
-    private final ReadLevel level;
-    private final ApplicationName application;
+        /** Opens a session, or returns null if the node is not running. */
+        @Nullable
+        LocalSession open();
+
+        /**
+         * Waits until the node is ready. Returns null if it is, otherwise the reason why not.
+         *
+         * @param recheck whether to check again, because the node failed after it last reported ready
+         */
+        @Nullable
+        String awaitReady(boolean recheck, Deadline deadline);
+
+        /** See {@link HranaStream#isStoppedByHungDisk}. */
+        boolean isStoppedByHungDisk();
+    }
+
+    private final Host node;
+    private final Supplier<ReadOptions> options;
     private volatile @Nullable LocalSession session;
     private volatile @Nullable LocalReply reply;
     private boolean ready;
     /** Whether the node has failed since it was last found ready. */
     private boolean failedOver;
 
-    LocalStream(EmbeddedDriverNode node, String level, ApplicationName application) {
-        this.application = application;
+    /** @param options supplies those of a call without a deadline */
+    public LocalStream(Host node, Supplier<ReadOptions> options) {
         this.node = node;
-        this.level = ReadLevel.valueOf(level.toUpperCase(Locale.ROOT));
+        this.options = options;
     }
 
     @Override
@@ -52,9 +65,7 @@ final class LocalStream implements HranaStream {
     }
 
     private void awaitReady(Call call) throws NodeException {
-        long leaderlessMillis = node.changesSchema() ? MIGRATION_NO_LEADER_TIMEOUT_MILLIS : NO_LEADER_TIMEOUT_MILLIS;
-        String whyNotReady =
-                node.awaitReady(failedOver, Deadline.in(leaderlessMillis).or(call.deadline()));
+        String whyNotReady = node.awaitReady(failedOver, call.deadline());
         if (whyNotReady != null) {
             throw new NodeException(Reason.NOT_SENT, whyNotReady, null);
         }
@@ -76,7 +87,7 @@ final class LocalStream implements HranaStream {
     private LocalSession session() throws NodeException {
         LocalSession current = session;
         if (current == null) {
-            current = node.open(application);
+            current = node.open();
             session = current;
         }
         if (current == null) {
@@ -106,9 +117,12 @@ final class LocalStream implements HranaStream {
 
     private ReadOptions readOptions(Call call) {
         Deadline deadline = call.deadline();
-        return deadline.isNone()
-                ? new ReadOptions(level, null, ReadOptions.DEFAULT.timeout(), false)
-                : new ReadOptions(level, null, Duration.ofMillis(Math.max(1, deadline.remainingMillis())), true);
+        ReadOptions usual = options.get();
+        if (deadline.isNone()) {
+            return usual;
+        }
+        Duration timeout = Duration.ofMillis(Math.max(1, deadline.remainingMillis()));
+        return new ReadOptions(usual.level(), usual.freshness(), timeout, true);
     }
 
     @Override
@@ -154,7 +168,7 @@ final class LocalStream implements HranaStream {
 
     @Override
     public boolean isStoppedByHungDisk() {
-        return node.readiness().isStoppedByHungDisk();
+        return node.isStoppedByHungDisk();
     }
 
     @Override

@@ -1,11 +1,11 @@
-package io.lightraft.embedded;
+package io.lightraft.server.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.hrana.Deadline;
-import io.lightraft.server.access.ApplicationName;
+import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.transaction.protocol.TransactionStatus;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -16,7 +16,7 @@ class LocalReplyTests {
     @Test
     void interruptedNodeThreadParksUntilTheProgramReadsAndKeepsItsInterrupt() throws Exception {
         LocalReply reply =
-                new LocalReply(new LocalStream(null, "none", ApplicationName.NONE), new Call(Deadline.NONE), false);
+                new LocalReply(new LocalStream(null, () -> ReadOptions.DEFAULT), new Call(Deadline.NONE), false);
         reply.handOverInBatches();
         reply.row(new Object[] {new byte[1 << 20]}); // fills a batch
         FutureTask<Boolean> isStillInterrupted = new FutureTask<>(() -> {

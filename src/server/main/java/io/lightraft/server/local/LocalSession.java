@@ -1,11 +1,9 @@
-package io.lightraft.embedded;
+package io.lightraft.server.local;
 
 import io.lightraft.jdbc.hrana.Step;
-import io.lightraft.server.access.ApplicationName;
 import io.lightraft.server.hrana.ClientStream;
 import io.lightraft.server.hrana.DriverStep;
 import io.lightraft.server.hrana.HranaError;
-import io.lightraft.sql.SqlEngine;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.memory.HeapBudget;
@@ -20,11 +18,11 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One of the application's sessions on the node. It takes one request at a time. A small query runs on the
+ * One of the driver's sessions on the node. It takes one request at a time. A small query runs on the
  * program's thread. Anything else runs on the node's threads, because SQLite may need a larger stack than the program's
  * thread has, and would pin a virtual thread.
  */
-final class LocalSession {
+public final class LocalSession {
 
     private final ClientStream stream;
     private final SqlThreads threads;
@@ -37,9 +35,9 @@ final class LocalSession {
         void run() throws IOException;
     }
 
-    LocalSession(SqlEngine engine, SqlThreads threads, ApplicationName application) {
+    public LocalSession(ClientStream stream, SqlThreads threads) {
+        this.stream = stream;
         this.threads = threads;
-        stream = new ClientStream(engine, () -> application.after("this application"));
     }
 
     /** Runs the statements that are small, and starts the others without waiting for them. */

@@ -1,4 +1,4 @@
-package io.lightraft.embedded;
+package io.lightraft.server.local;
 
 import io.lightraft.common.DaemonThreads;
 import io.lightraft.common.NodeId;
@@ -6,14 +6,14 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** The threads on which an embedded node runs SQL. */
-final class SqlThreads {
+/** The threads on which a node runs the SQL of a driver in its own process. */
+public final class SqlThreads {
 
     private static final int IDLE_TIMEOUT_SECONDS = 30;
 
     private final ThreadPoolExecutor threads;
 
-    SqlThreads(NodeId node) {
+    public SqlThreads(NodeId node) {
         threads = new ThreadPoolExecutor(
                 0,
                 Integer.MAX_VALUE,
@@ -24,11 +24,11 @@ final class SqlThreads {
     }
 
     /** Sets whether idle threads are kept for a while. Those of a stopped node would keep its classes loaded. */
-    void keepIdle(boolean kept) {
+    public void keepIdle(boolean kept) {
         threads.setKeepAliveTime(kept ? IDLE_TIMEOUT_SECONDS : 0, TimeUnit.SECONDS);
     }
 
-    void run(Runnable task) {
+    public void run(Runnable task) {
         threads.execute(task);
     }
 }

@@ -1,0 +1,134 @@
+package io.lightraft.server.shell;
+
+import io.lightraft.server.dialect.DriverFailure;
+import io.lightraft.server.dialect.DriverSql;
+import io.lightraft.server.dialect.SessionDialect;
+import io.lightraft.sql.command.Settings.Setting;
+import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.schema.SqlDialect;
+import io.lightraft.sql.text.SqlText;
+import java.io.IOException;
+import java.time.ZoneId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Runs {@code .dialect}, and tells the user whenever the dialect changes without it. Confined to the session. */
+final class DialectCommands {
+
+    private static final String USAGE =
+            "Usage: .dialect sqlite, or .dialect postgresql-15 [NAME=VALUE...], where NAME is "
+                    + String.join(" or ", DriverSql.PROPERTIES);
+
+    /** What follows {@code PRAGMA foreign_keys=OFF} in a dump, and in a script of {@code lightraft undo}. */
+    private static final Pattern BEGIN_OF_DUMP = Pattern.compile("(?i)BEGIN\\s+(TRANSACTION|IMMEDIATE)\\s*");
+
+    private static final Statement KEYS_OFF = Statement.of("PRAGMA foreign_keys = OFF");
+    private static final Statement KEYS_ON = Statement.of("PRAGMA foreign_keys = ON");
+
+    /** How far a dump in SQLite's SQL has come, in a session that otherwise has PostgreSQL's. */
+    private enum Dump {
+        NONE,
+        AFTER_PRAGMA,
+        RUNNING
+    }
+
+    private final DialectBackend backend;
+    private final SessionDialect dialect;
+    private final ShellOutput out;
+    private Dump dump = Dump.NONE;
+
+    DialectCommands(DialectBackend backend, ShellOutput out) {
+        this.backend = backend;
+        this.dialect = backend.dialect();
+        this.out = out;
+    }
+
+    /** Returns a line that names the dialect and the zone. */
+    String description() {
+        ZoneId zone = backend.isPostgresql() ? backend.driver().zone() : ZoneId.of("UTC");
+        return "Dialect: " + dialect.current() + ". Time zone: " + zone + ".\n";
+    }
+
+    /** @param hasTransaction whether the user has yet to end one, even if it is lost */
+    void run(List<String> words, boolean hasTransaction, ResultPrinter printer) throws IOException {
+        if (words.isEmpty()) {
+            dialect.look();
+            out.write(description());
+            return;
+        }
+        Optional<SqlDialect> named = SqlDialect.named(words.get(0));
+        Map<String, String> properties = new HashMap<>();
+        for (String word : words.subList(1, words.size())) {
+            String[] parts = word.split("=", 2);
+            if (parts.length < 2
+                    || !DriverSql.PROPERTIES.contains(parts[0])
+                    || named.equals(Optional.of(SqlDialect.SQLITE))) {
+                printer.error("invalid argument \"" + word + "\". " + USAGE);
+                return;
+            }
+            properties.put(parts[0], parts[1]);
+        }
+        if (named.isEmpty()) {
+            printer.error("unknown dialect \"" + words.get(0) + "\". " + USAGE);
+        } else if (hasTransaction) {
+            printer.error("a transaction is open. COMMIT or ROLLBACK it first.");
+        } else {
+            choose(named.get(), properties, printer);
+        }
+    }
+
+    private void choose(SqlDialect chosen, Map<String, String> properties, ResultPrinter printer) throws IOException {
+        try {
+            if (!properties.isEmpty()) {
+                backend.driver().reconnectWith(properties);
+            }
+            dialect.choose(chosen);
+            dump = Dump.NONE;
+            out.confirm(description());
+        } catch (DriverFailure e) {
+            printer.error(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Runs something that may find the database's dialect. Queued statements keep the one that they were typed in. */
+    void following(Runnable search) throws IOException {
+        SqlDialect before = dialect.current();
+        search.run();
+        if (dialect.current() != before) {
+            backend.flush();
+            out.confirm(description());
+        }
+    }
+
+    /** Changes to SQLite's SQL if this statement shows that a dump has begun. */
+    void beforeStatement(String sql, int line) throws IOException {
+        if (dump != Dump.AFTER_PRAGMA) {
+            return;
+        }
+        dump = Dump.NONE;
+        if (BEGIN_OF_DUMP.matcher(sql).matches()) {
+            dump = Dump.RUNNING;
+            dialect.choose(SqlDialect.SQLITE);
+            backend.query(KEYS_OFF, new ResultPrinter(out, line)::failed);
+            out.confirm("This looks like a dump, so the transaction runs in SQLite's SQL.\n");
+        }
+    }
+
+    /** Notes the first statement of a dump, and returns to PostgreSQL's SQL after its last. */
+    void afterStatement(TypedStatement typed) throws IOException {
+        SqlText text = typed.parsed().text();
+        if (backend.isInTransaction()) {
+            return;
+        }
+        if (backend.isPostgresql() && text.setting() == Setting.FOREIGN_KEYS && !text.on()) {
+            dump = Dump.AFTER_PRAGMA;
+        } else if (dump == Dump.RUNNING && text.control().ends()) {
+            dump = Dump.NONE;
+            backend.query(KEYS_ON, new ResultPrinter(out, typed.line())::failed);
+            dialect.choose(SqlDialect.POSTGRESQL);
+        }
+    }
+}
