@@ -46,7 +46,8 @@ class StartPatienceTests {
                 null,
                 ReplicaStatus.Counts.NONE,
                 List.of(),
-                new ReplicaStatus.Condition(fault, Map.of(), 0, hasLeader)));
+                new ReplicaStatus.Condition(fault, Map.of(), 0, hasLeader),
+                null));
         return patience.isOver();
     }
 
