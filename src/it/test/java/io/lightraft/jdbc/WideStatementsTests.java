@@ -65,6 +65,7 @@ class WideStatementsTests {
             40  | SELECT price / {#; / } FROM sale
             60  | SELECT {(SELECT s.id FROM sale s LEFT JOIN tag ON true ORDER BY s.id LIMIT 1);, }
             60  | SELECT {doc ->> 'k#' = 'true';, } FROM sale
+            60  | SELECT {(SELECT count(*) FROM generate_series(1, #));, }
             60  | SELECT {qty; + } FROM sale
             80  | SELECT {coalesce(;}qty{, #);} FROM sale
             80  | SELECT {abs(;}price{);} FROM sale

@@ -7,6 +7,7 @@ import io.lightraft.jdbc.syntax.Expression.Reference;
 import io.lightraft.jdbc.syntax.Fragment;
 import io.lightraft.jdbc.syntax.Name;
 import io.lightraft.jdbc.syntax.Names;
+import io.lightraft.jdbc.syntax.Syntax;
 import io.lightraft.jdbc.syntax.Syntax.Derived;
 import io.lightraft.jdbc.syntax.Syntax.From;
 import io.lightraft.jdbc.syntax.Syntax.Select;
@@ -19,13 +20,25 @@ import java.util.List;
 final class Series {
     private static final String VALUE = "series_value";
 
+    private record Source(Derived rows, From from) {}
+
     private final Expressions expressions;
+
+    /** The items of FROM, by their calls or subqueries. */
+    private final IdentityHashMap<Syntax, Source> sources = new IdentityHashMap<>();
 
     /** The rows of each call that stands among the columns of a SELECT. */
     private final IdentityHashMap<Select, String> selected = new IdentityHashMap<>();
 
     Series(Expressions expressions) {
         this.expressions = expressions;
+        for (From from : expressions.tree.all(From.class)) {
+            for (Syntax.Join join : from.joins()) {
+                if (join.source() instanceof Derived source) {
+                    sources.put(source.rows(), new Source(source, from));
+                }
+            }
+        }
     }
 
     static Typed typeOf(Types types, Call call) throws SQLException {
@@ -43,15 +56,14 @@ final class Series {
         if (call.count() < 2 || call.count() > 3) {
             throw call.refusal("Give it a first value, a last one, and a step.");
         }
-        for (Derived source : expressions.tree.all(Derived.class)) {
-            if (source.rows().span().equals(call.node().span())) {
-                refuseLateral(call, source);
-                String table = source.alias().map(Name::text).orElse("generate_series");
-                String column =
-                        source.columns().stream().map(Name::text).findFirst().orElse(table);
-                expressions.out.replace(source, rows(call, column) + " AS " + SqlNames.quote(table));
-                return;
-            }
+        Source source = sources.get(call.node());
+        if (source != null) {
+            refuseLateral(call, source);
+            String table = source.rows.alias().map(Name::text).orElse("generate_series");
+            String column =
+                    source.rows.columns().stream().map(Name::text).findFirst().orElse(table);
+            expressions.out.replace(source.rows, rows(call, column) + " AS " + SqlNames.quote(table));
+            return;
         }
         Select select = expressions.tree.all(Select.class).stream()
                 .filter(outer -> outer.span().contains(call.node().span()))
@@ -63,22 +75,15 @@ final class Series {
     }
 
     /** A subquery in FROM doesn't see the tables beside it. */
-    private void refuseLateral(Invocation call, Derived source) throws SQLException {
-        for (From from : expressions.tree.all(From.class)) {
-            boolean isOwn =
-                    from.joins().stream().anyMatch(join -> join.source().span().equals(source.span()));
-            for (Reference name : isOwn ? call.node().all(Reference.class) : List.<Reference>of()) {
-                for (Names.Origin origin : expressions
-                        .names
-                        .resolve(name)
-                        .map(Names.Column::origins)
-                        .orElse(List.of())) {
-                    if (origin instanceof Names.Stored stored
-                            && from.span().contains(stored.table().span())
-                            && !source.span().contains(stored.table().span())) {
-                        throw call.refusal(
-                                "Its bounds can't come from a table beside it. Join a longer series, with a condition.");
-                    }
+    private void refuseLateral(Invocation call, Source source) throws SQLException {
+        for (Reference name : call.node().all(Reference.class)) {
+            for (Names.Origin origin :
+                    expressions.names.resolve(name).map(Names.Column::origins).orElse(List.of())) {
+                if (origin instanceof Names.Stored stored
+                        && source.from.span().contains(stored.table().span())
+                        && !source.rows.span().contains(stored.table().span())) {
+                    throw call.refusal(
+                            "Its bounds can't come from a table beside it. Join a longer series, with a condition.");
                 }
             }
         }
