@@ -547,6 +547,15 @@ final class DataStatement implements DialectRules, Expressions.Context {
         return false;
     }
 
+    @Override
+    public boolean knowsIndexesOf(Expression value) throws SQLException {
+        return !isView
+                && value.bare() instanceof Expression.Reference name
+                && names.sourceOf(name).orElse(null) instanceof Table table
+                && !names.isQuery(table)
+                && binding.bases().table(table.name().text()).isPresent();
+    }
+
     /** A definition has a quotient of decimals as {@code a * 1.0 / b}. */
     private Expression asDefined(Expression value) throws SQLException {
         if (!(value instanceof Binary division

@@ -68,6 +68,11 @@ final class Expressions {
         /** Whether an index may have the expression as it is written, so that it must stay. */
         boolean mayBeIndexed(Expression value) throws SQLException;
 
+        /** Whether a value is a table's column, and the SQL is not stored, so that no other index can come to serve it. */
+        default boolean knowsIndexesOf(Expression value) throws SQLException {
+            return false;
+        }
+
         boolean likeRespectsCase();
 
         /** Whether it is a term of a unique index. */
@@ -419,7 +424,7 @@ final class Expressions {
         if (ignoresCase) {
             out.replace(
                     like,
-                    "unicode_lower(" + out.sql(like.value()) + ")" + not + "GLOB unicode_lower("
+                    LetterCase.LOWER.of(this, like.value()) + not + "GLOB unicode_lower("
                             + LikePatterns.toGlob(value(like.pattern()), escape) + ")");
         } else if (context.likeRespectsCase()) {
             out.replace(rest, not + "GLOB " + LikePatterns.toGlob(value(like.pattern()), escape));

@@ -78,8 +78,8 @@ final class Signatures {
         row("VARIANCE", DataType.UNKNOWN, NumberFunctions::variance);
 
         // Texts
-        row("LOWER", DataType.TEXT, renamed("unicode_lower"));
-        row("UPPER", DataType.TEXT, renamed("unicode_upper"));
+        row("LOWER", DataType.TEXT, LetterCase.LOWER::translate);
+        row("UPPER", DataType.TEXT, LetterCase.UPPER::translate);
         row("LENGTH OCTET_LENGTH", DataType.INTEGER, KEPT);
         row("CHAR_LENGTH CHARACTER_LENGTH", DataType.INTEGER, renamed("length"));
         row("TRIM REPLACE REVERSE", DataType.TEXT, KEPT);

@@ -390,6 +390,11 @@ public final class Names {
         return mayBeHidden && !catalog.columns(name.text()).isEmpty();
     }
 
+    /** Whether a name means a query of WITH. */
+    public boolean isQuery(Table table) throws SQLException {
+        return namedQueries.containsKey(table) && !isHiddenByQuery(table);
+    }
+
     /** Without RECURSIVE, PostgreSQL lets a query of WITH see neither itself nor the later ones. */
     private boolean isAheadOfItsQuery(Table table) {
         NamedQuery query = namedQueries.get(table);
