@@ -1,5 +1,6 @@
 package io.lightraft.jdbc.flyway;
 
+import io.lightraft.jdbc.hrana.ErrorCause;
 import io.lightraft.jdbc.keys.SecondConnection;
 import java.lang.System.Logger.Level;
 import java.sql.SQLException;
@@ -66,7 +67,7 @@ final class Claim {
                 }
             } catch (SQLTransientException e) {
                 sightings = 0;
-                if (failures++ == retries) {
+                if (failures++ == retries || ErrorCause.DISK_FULL.explains(e)) {
                     throw e;
                 }
             }

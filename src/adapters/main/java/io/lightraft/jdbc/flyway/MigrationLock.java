@@ -4,6 +4,7 @@ import static io.lightraft.jdbc.flyway.LockRow.exists;
 import static io.lightraft.jdbc.flyway.LockRow.run;
 import static io.lightraft.jdbc.text.SqlNames.quote;
 
+import io.lightraft.jdbc.hrana.ErrorCause;
 import io.lightraft.jdbc.keys.SecondConnection;
 import io.lightraft.jdbc.value.CompatibilityMode;
 import java.sql.Connection;
@@ -97,7 +98,8 @@ final class MigrationLock {
             claim.acquire(retries);
             return true;
         } catch (SQLException e) {
-            if (READ_ONLY.equals(e.getSQLState())) { // this user can't migrate
+            // No migration can be recorded then, but an application that is up to date must start.
+            if (READ_ONLY.equals(e.getSQLState()) || ErrorCause.DISK_FULL.explains(e)) {
                 return false;
             }
             throw new FlywayException(
