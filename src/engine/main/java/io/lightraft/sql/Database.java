@@ -92,7 +92,7 @@ public final class Database implements SqlEngine {
                 new ReadOnlyTransactions(reads, client.unseenWrites(), readers, Duration.ofMillis(limits.idleMillis())),
                 new LocalTransactions(reads, limits, () -> readers.limits().readLeases() == LeaseMode.ALL),
                 clusterSettings,
-                commands::rules,
+                new StartTimes(commands::rules, replicator::clockCorrectionMillis),
                 unfinished);
 
         Writes writes =

@@ -1,13 +1,9 @@
 package io.lightraft.sql;
 
-import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
-import io.lightraft.sql.plan.ParsedStatement;
-import io.lightraft.sql.plan.Step;
 import io.lightraft.sql.text.Savepoints;
-import io.lightraft.sql.text.SessionTime;
 import io.lightraft.sql.text.TransactionControl;
 import io.lightraft.sql.transaction.client.ClientTransaction;
 import java.util.EnumMap;
@@ -25,8 +21,8 @@ final class OpenTransaction {
 
     final boolean readOnly;
 
-    /** When it began, by this node's clock. Empty while some nodes would ignore that. */
-    private final OptionalLong startMillis;
+    /** See {@link StartTimes#now}. */
+    final OptionalLong startMillis;
 
     final Savepoints<@Nullable Void> savepoints = new Savepoints<>();
 
@@ -70,27 +66,11 @@ final class OpenTransaction {
     /**
      * @param opening the statement that opened the transaction
      */
-    OpenTransaction(ClientTransaction client, TransactionControl opening, Runnable onEnd, Rules rules) {
-        startMillis = rules.hasSessionTimes() ? OptionalLong.of(System.currentTimeMillis()) : OptionalLong.empty();
+    OpenTransaction(ClientTransaction client, TransactionControl opening, Runnable onEnd, OptionalLong startMillis) {
+        this.startMillis = startMillis;
         this.onEnd = onEnd;
         this.client = client;
         readOnly = opening.kind() == TransactionControl.Kind.BEGIN_READONLY;
-    }
-
-    /** Gives its start to a statement that asks for that; see {@link SessionTime}. */
-    ParsedStatement withStart(ParsedStatement parsed) {
-        return startMillis.isEmpty()
-                ? parsed
-                : new ParsedStatement(
-                        SessionTime.withStart(parsed.statement(), startMillis.getAsLong()), parsed.text());
-    }
-
-    Step withStart(Step step) {
-        return new Step(
-                step.kind(),
-                step.mode(),
-                step.statements().stream().map(this::withStart).toList(),
-                step.key());
     }
 
     /** Whether it is READ COMMITTED, and has not needed the leader yet. See {@link LocalTransactions}. */

@@ -82,7 +82,7 @@ final class QuickStatements {
                 || !reads.mayReadAtOnce(session, options, query)) {
             return false;
         }
-        ParsedStatement timed = open == null ? query : open.withStart(query);
+        ParsedStatement timed = transactions.starts.addTo(query, session);
         QuickResult result = readers.tryRead(session, timed.statement(), MAX_TIME, MAX_BYTES);
         if (!(result instanceof QuickResult.Rows rows)) {
             if (result == QuickResult.None.NOT_SMALL) {

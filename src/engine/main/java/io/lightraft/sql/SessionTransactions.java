@@ -6,7 +6,6 @@ import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.command.Command.Mode;
 import io.lightraft.sql.command.ErrorCode;
 import io.lightraft.sql.command.IdempotencyKey;
-import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
@@ -46,12 +45,13 @@ final class SessionTransactions {
     private static final String TOO_MANY_SAVEPOINTS =
             "too many savepoints for a user who may only read. RELEASE those that you no longer need";
 
+    final StartTimes starts;
+
     private final TransactionClient client;
     private final TableDrops drops;
     private final ReadOnlyTransactions readOnly;
     private final LocalTransactions local;
     private final Supplier<Settings> clusterSettings;
-    private final Supplier<Rules> rules;
     private final UnfinishedWork unfinished;
 
     SessionTransactions(
@@ -60,9 +60,9 @@ final class SessionTransactions {
             ReadOnlyTransactions readOnly,
             LocalTransactions local,
             Supplier<Settings> clusterSettings,
-            Supplier<Rules> rules,
+            StartTimes starts,
             UnfinishedWork unfinished) {
-        this.rules = rules;
+        this.starts = starts;
         this.unfinished = unfinished;
         this.client = client;
         this.drops = drops;
@@ -163,7 +163,7 @@ final class SessionTransactions {
             throws IOException {
         Session session = call.session();
         OpenTransaction open = new OpenTransaction(
-                client.open(session.values(), session::user), control, unfinished.begin(), rules.get());
+                client.open(session.values(), session::user), control, unfinished.begin(), starts.now());
         session.enterTransaction(open);
         if (step.statements().get(0).text().sql().contains(NESTED)) {
             open.client.markNested();
@@ -198,7 +198,7 @@ final class SessionTransactions {
         if (open == null) {
             throw new IllegalStateException("no transaction is open");
         }
-        Step step = open.withStart(given);
+        Step step = starts.addTo(given, call.session());
         Optional<String> exceededLimit = local.exceededLimit(open, System.nanoTime());
         if (isDemotedWriter(call.session())) {
             open.client.rollback();

@@ -71,7 +71,7 @@ final class StatementRouter {
     void run(RequestContext call, Step step, AnswerCounter answers) throws IOException {
         switch (step.kind()) {
             case ENTRY -> autoCommit(call, step, answers);
-            case SNAPSHOT -> reads.read(call, step, answers);
+            case SNAPSHOT -> reads.read(call, transactions.starts.addTo(step, call.session()), answers);
             case TRANSACTION -> transactions.within(builds.awaitIndexesOf(call, step.statements()), step, answers);
             case ALONE -> run(call, step.statements().get(0), answers);
         }
@@ -85,7 +85,7 @@ final class StatementRouter {
             if (waitsForRows) {
                 writes.write(call, Step.of(statement), answers);
             } else {
-                reads.read(call, Step.of(statement), answers);
+                reads.read(call, Step.of(transactions.starts.addTo(statement, call.session())), answers);
             }
             return;
         }

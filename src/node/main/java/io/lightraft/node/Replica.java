@@ -457,6 +457,11 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
         return space.isLow();
     }
 
+    @Override
+    public long clockCorrectionMillis() {
+        return core.clocks.correctionMillis();
+    }
+
     private void shortageChanged(@Nullable String shortage, boolean workerWaits) {
         loop.post("disk shortage: " + shortage, () -> core.health.shortage(shortage, workerWaits));
     }

@@ -280,6 +280,10 @@ public final class SimulatedCluster {
             return future;
         }
 
+        public long clockCorrectionMillis() {
+            return core.clocks.correctionMillis();
+        }
+
         public ReplicaStatus status() {
             return core.status();
         }

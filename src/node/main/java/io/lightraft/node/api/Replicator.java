@@ -134,6 +134,11 @@ public interface Replicator<R> {
 
     ReplicaStatus status();
 
+    /** Returns what to add to this node's wall clock to get the leader's. It is 0 unless they clearly differ. */
+    default long clockCorrectionMillis() {
+        return 0;
+    }
+
     /** Whether this node has less free disk space than its minimum. Answers at once. */
     default boolean isLowOnDisk() {
         return false;

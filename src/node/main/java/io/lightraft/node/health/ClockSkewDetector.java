@@ -61,6 +61,7 @@ public final class ClockSkewDetector {
     private long intervalStartMillis;
     private long lastEntryMillis;
     private String logged = "";
+    private volatile long correctionMillis;
 
     public ClockSkewDetector(Raft raft, FrameSender sender) {
         this.raft = raft;
@@ -83,6 +84,7 @@ public final class ClockSkewDetector {
 
     /** Sends this node's time to the other members: every few seconds, after a jump, and on a new connection. */
     public void tick() {
+        updateCorrection();
         List<Long> others = raft.otherMembers();
         if (raft.appliedIndex() > 0) { // a node without data doesn't know the members yet
             peers.keySet().retainAll(others);
@@ -106,6 +108,21 @@ public final class ClockSkewDetector {
                 peer,
                 before == null ? new Reading(millis, ownMillis, nowMillis) : before.followedBy(millis, nowMillis));
         logChange();
+    }
+
+    /**
+     * Returns what to add to this node's clock to get the time that the leader gives its entries. Small differences count
+     * as none, because a reading is less exact than synchronized clocks are. May be called by any thread.
+     */
+    public long correctionMillis() {
+        return correctionMillis;
+    }
+
+    private void updateCorrection() {
+        Reading leader = peers.get(raft.leaderId());
+        boolean isTrusted = leader != null && Math.abs(leader.lastMillis() - medianMillis()) <= WRONG_MILLIS;
+        long ahead = isTrusted ? aheadMillis(leader) : clusterMillis() - (nowMillis + ownMillis);
+        correctionMillis = Math.abs(ahead) > MAX_SKEW_MILLIS ? ahead : 0;
     }
 
     /** Notes the time in an entry that was applied. */

@@ -85,6 +85,24 @@ class ClockSkewDetectorTests {
         assertThat(cluster.leader().status().condition().clockOffsetMillis()).isBetween(-5L, 5L);
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {3_000, -3_000, DAY_MILLIS, -DAY_MILLIS})
+    void aFollowerWhoseClockIsOffKnowsTheLeaders(long aheadMillis) {
+        SimulatedCluster cluster = new SimulatedCluster(3, 1);
+        Node leader = cluster.leader();
+        Node wrong = cluster.node(leader == cluster.node(0) ? 1 : 0);
+
+        wrong.wallClockAheadMillis = aheadMillis;
+        cluster.run(11_000);
+
+        assertThat(wrong.clockCorrectionMillis() + aheadMillis).isBetween(-20L, 20L);
+        assertThat(leader.clockCorrectionMillis()).isZero();
+
+        wrong.wallClockAheadMillis = 500;
+        cluster.run(100);
+        assertThat(wrong.clockCorrectionMillis()).isZero();
+    }
+
     @Test
     void entriesFollowWhenAllClocksAreSet() {
         SimulatedCluster cluster = new SimulatedCluster(3, 1);
