@@ -60,7 +60,7 @@ final class PostgresExecution implements Runner {
         }
         transactions.beforeStatement();
         applySettings(1);
-        return switch (compatibility.handling(sql)) {
+        Executed executed = switch (compatibility.handling(sql)) {
             case SENT -> noted(sqlite.runOne(rewritten(statement), rows));
             case USES_SEQUENCES ->
                 noted(drawAndSend(rewritten(statement), sql.text().endsWith(CachedDraws.MARK)));
@@ -68,6 +68,8 @@ final class PostgresExecution implements Runner {
             case SETTING -> set(statement);
             case IGNORED -> new Executed(sql, false, NOTHING);
         };
+        transactions.succeeded();
+        return executed;
     }
 
     /** Applies the connection's settings to the statements that are sent next. */
@@ -168,6 +170,7 @@ final class PostgresExecution implements Runner {
         List<BoundStatement> waiting = new ArrayList<>();
         for (BoundStatement statement : statements) {
             beforeEach.run();
+            transactions.mayHaveWork();
             if (standsAlone(statement)) {
                 runWaiting(waiting, together, executed);
                 executed.add(runOne(statement, Rows.ALL));

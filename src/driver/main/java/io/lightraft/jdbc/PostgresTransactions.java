@@ -36,6 +36,9 @@ final class PostgresTransactions {
     /** The transaction of the program's last statement. A COMMIT that fails has ended it, and aborts no other. */
     private volatile long ofLastStatement;
 
+    /** The last transaction whose rollback may lose something that the program expects to be committed. */
+    private volatile long withWork = -1;
+
     /** @param beforeRollback gets the number of a transaction that is about to roll back to a savepoint */
     PostgresTransactions(DriverSession session, LongConsumer beforeRollback) {
         this.beforeRollback = beforeRollback;
@@ -49,10 +52,23 @@ final class PostgresTransactions {
         ofLastStatement = transaction.number();
         Optional<SQLException> cause = causeOfAbort();
         if (cause.isPresent()) {
+            mayHaveWork();
             throw aborted(
                     "The current transaction is aborted, and runs no statement until you roll it back, or back to a savepoint.",
                     cause.get());
         }
+    }
+
+    /** Call it after each statement that has succeeded. */
+    void succeeded() {
+        if (transaction.hasWritten()) {
+            mayHaveWork();
+        }
+    }
+
+    /** Call it before the statements of a batch or a text, of which some may succeed while another fails. */
+    void mayHaveWork() {
+        withWork = transaction.number();
     }
 
     /** Notes that the program gets an error from its last statement. */
@@ -90,7 +106,19 @@ final class PostgresTransactions {
         return transaction.state() != Transaction.State.NONE;
     }
 
+    /**
+     * JDBC's commit. Libraries catch the error of a transaction's only write and then commit, which PostgreSQL's driver allows.
+     * That loses nothing, so it is no error here either.
+     */
     void commit() throws SQLException {
+        if (isAborted() && withWork != transaction.number()) {
+            rollback();
+        } else {
+            commitUnlessAborted();
+        }
+    }
+
+    private void commitUnlessAborted() throws SQLException {
         Optional<SQLException> cause = causeOfAbort();
         if (cause.isPresent()) {
             rollback();
@@ -125,7 +153,7 @@ final class PostgresTransactions {
         try {
             statements.run();
             if (modes.block() == Block.IMPLICIT) {
-                commit();
+                commitUnlessAborted();
             }
         } finally {
             if (modes.block() == Block.IMPLICIT) {
@@ -179,7 +207,7 @@ final class PostgresTransactions {
         }
         Chosen chosen = modes.current();
         if (end.commits()) {
-            commit();
+            commitUnlessAborted();
         } else {
             rollback();
         }

@@ -108,6 +108,40 @@ class PostgresTransactionsTests {
 
     @ParameterizedTest
     @MethodSource("failures")
+    void aCommitThatWouldLoseAWriteFails(Failure failure) throws SQLException {
+        run(connection, "UPDATE t SET n = 5");
+        assertThatThrownBy(() -> failure.cause(connection)).isInstanceOf(SQLException.class);
+
+        assertFails("25P02", connection::commit);
+    }
+
+    @Test
+    void aCommitIsQuietOnlyIfTheFailedStatementWasAllThatCouldWrite() throws SQLException {
+        sum(connection);
+        assertFails("23514", () -> run(connection, "UPDATE t SET n = -1"));
+        connection.commit();
+        assertFails("42S02", () -> run(connection, "DROP TABLE missing"));
+        connection.commit();
+
+        assertFails("23514", () -> run(connection, "UPDATE t SET n = -1"));
+        assertFails("25P02", () -> run(connection, "UPDATE t SET n = 5"));
+        assertFails("25P02", connection::commit);
+
+        try (Statement batch = connection.createStatement()) {
+            batch.addBatch("UPDATE t SET n = 7");
+            batch.addBatch("UPDATE t SET n = -1");
+            assertFails("23514", batch::executeBatch);
+        }
+        assertFails("25P02", connection::commit);
+
+        run(connection, "CREATE TABLE other(n int)");
+        assertFails("23514", () -> run(connection, "UPDATE t SET n = -1"));
+        assertFails("25P02", connection::commit);
+        assertThat(sum(connection)).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @MethodSource("failures")
     void aSavepointKeepsTheWorkBeforeIt(Failure failure) throws SQLException {
         run(connection, "UPDATE t SET n = 5");
         Savepoint savepoint = connection.setSavepoint();
