@@ -71,7 +71,7 @@ public class OnePassTests {
 
     @Test
     void sqlThatDependsOnTheClassOfAValueIsBoundOnceMore() throws Exception {
-        String sql = "SELECT id FROM employee WHERE hired + interval '1 year' <= ?";
+        String sql = "SELECT id FROM employee WHERE hired + 365 <= ?";
         try (Connection connection = connect("compatibility=postgresql-15")) {
             assertThat(workFor(connection, sql, LocalDate.of(2026, 1, 1))).isEqualTo(new Work(1, 2, 2));
             assertThat(workFor(connection, sql, LocalDate.of(2026, 1, 2))).isEqualTo(new Work(0, 0, 0));
