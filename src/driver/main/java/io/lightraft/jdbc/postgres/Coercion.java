@@ -22,6 +22,11 @@ sealed interface Coercion extends Conversion {
         public Fragment of(Fragment value) {
             return value;
         }
+
+        @Override
+        public Coercion then(Conversion next) {
+            return new Computed(next);
+        }
     }
 
     record Constant(Literal.Kind kind, String value) implements Coercion {
@@ -37,12 +42,22 @@ sealed interface Coercion extends Conversion {
         public Fragment of(Fragment ignored) {
             return Fragment.constant(sql(), at(Span.NOWHERE));
         }
+
+        @Override
+        public Coercion then(Conversion next) {
+            return new Computed(given -> next.of(of(given)));
+        }
     }
 
     record Computed(Conversion conversion) implements Coercion {
         @Override
         public Fragment of(Fragment value) throws SQLException {
             return conversion.of(value);
+        }
+
+        @Override
+        public Coercion then(Conversion next) {
+            return new Computed(given -> next.of(of(given)));
         }
     }
 
@@ -60,7 +75,5 @@ sealed interface Coercion extends Conversion {
     }
 
     @Override
-    default Coercion then(Conversion next) {
-        return new Computed(value -> next.of(of(value)));
-    }
+    Coercion then(Conversion next);
 }
