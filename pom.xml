@@ -83,10 +83,11 @@
     <!-- Test classes must not wait for each other's tasks. With 1, CompletableFuture starts a thread for each. -->
     <test.commonPool>1</test.commonPool>
     <!-- Each module's tests share one JVM: see junit-platform.properties in src/testing. The sizes avoid full collections,
-         which pause all of them. Only Linux knows the last option. -->
+         which pause all of them. Only Linux knows the last option. The zone has summer time, because UTC would hide
+         wrong conversions. -->
     <argLine>${native-access} ${test.compiler} -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xms1500m -Xmn512m
       -XX:MetaspaceSize=256m -Djava.util.concurrent.ForkJoinPool.common.parallelism=${test.commonPool}
-      -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</argLine>
+      -Duser.timezone=Europe/Berlin -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</argLine>
     <!-- A named test is in only one of the modules. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>

@@ -6,6 +6,7 @@ import io.lightraft.jdbc.value.CalendarTime;
 import io.lightraft.jdbc.value.DateTimes;
 import io.lightraft.jdbc.value.DeclaredType;
 import io.lightraft.jdbc.value.Parameters;
+import io.lightraft.jdbc.value.TimeByColumn;
 import io.lightraft.jdbc.value.TimeParameters;
 import io.lightraft.jdbc.value.UuidForm;
 import java.math.BigDecimal;
@@ -66,6 +67,13 @@ record Argument(@Nullable Object given, @Nullable Object value, Kind kind) {
         return kind == Kind.WHOLE_SECOND ? ParameterKind.WHOLE_SECOND : ParameterKind.TIMESTAMP;
     }
 
+    /** Returns this value, with another for the columns that say what they hold. */
+    Argument orIfDeclared(Argument declared) {
+        return given == null || declared.given == null
+                ? this
+                : new Argument(new TimeByColumn(declared.given, given), value, kind);
+    }
+
     private boolean isDate() {
         return given instanceof LocalDate || CalendarTime.unwrap(given) instanceof java.sql.Date;
     }
@@ -94,6 +102,6 @@ record Argument(@Nullable Object given, @Nullable Object value, Kind kind) {
         } else if (isDate()) {
             return !column.isTimestamp();
         }
-        return given instanceof LocalDateTime ? !column.isDate() : DateTimes.isDateOrTime(given);
+        return CalendarTime.unwrap(given) instanceof LocalDateTime ? !column.isDate() : DateTimes.isDateOrTime(given);
     }
 }

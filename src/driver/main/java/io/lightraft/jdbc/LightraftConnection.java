@@ -163,7 +163,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     }
 
     String withoutEscapes(String standardized) throws SQLException {
-        return Escapes.translate(standardized, dateTimes, forms.mode);
+        return Escapes.translate(standardized, dateTimes(), forms.mode);
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.lightraft.jdbc.value.DeclaredType;
 import io.lightraft.jdbc.value.Parameters;
 import io.lightraft.jdbc.value.PgObjects;
 import io.lightraft.jdbc.value.TargetTypes;
+import io.lightraft.jdbc.value.TimeByColumn;
 import io.lightraft.jdbc.value.Values;
 import java.io.InputStream;
 import java.io.Reader;
@@ -40,12 +41,14 @@ import java.util.Calendar;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /** A prepared statement. Its SQL and parameters are sent together each time; the node caches what it has prepared. */
-final class LightraftPreparedStatement extends LightraftStatement implements PreparedStatement, DecimalScales {
+final class LightraftPreparedStatement extends LightraftStatement
+        implements PreparedStatement, DecimalScales, TimeByColumn.Target {
 
     private final ParsedSql sql;
     private final Attribution attribution;
@@ -116,6 +119,16 @@ final class LightraftPreparedStatement extends LightraftStatement implements Pre
     @Override
     public OptionalInt declaredScale(String query) throws SQLException {
         return connection.forms.declaredScale(query, this::querySchema);
+    }
+
+    @Override
+    public void setByColumn(int parameter, TimeByColumn.Setter declared, TimeByColumn.Setter earlier)
+            throws SQLException {
+        declared.set();
+        Argument first = Objects.requireNonNull(arguments[parameter - 1]);
+        earlier.set();
+        arguments[parameter - 1] =
+                Objects.requireNonNull(arguments[parameter - 1]).orIfDeclared(first);
     }
 
     @Override
@@ -221,7 +234,8 @@ final class LightraftPreparedStatement extends LightraftStatement implements Pre
 
     @Override
     public void setObject(int parameter, @Nullable Object value, int type) throws SQLException {
-        set(parameter, TargetTypes.convert(value, type));
+        Object given = connection.compatibility.isPresent() ? TargetTypes.convertDate(value, type) : value;
+        set(parameter, TargetTypes.convert(given, type));
     }
 
     /** Sets a parameter and ignores the scale: the number is sent with all its digits. */

@@ -15,6 +15,7 @@ import io.lightraft.jdbc.value.MemoryClob;
 import io.lightraft.jdbc.value.PgObjects;
 import io.lightraft.jdbc.value.PostgresValues;
 import io.lightraft.jdbc.value.TimeResults;
+import io.lightraft.jdbc.value.UndeclaredTimestamp;
 import io.lightraft.jdbc.value.Values;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
@@ -37,6 +38,7 @@ import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.sql.Time;
 import java.sql.Timestamp;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Calendar;
 import java.util.HashMap;
@@ -471,7 +473,14 @@ final class LightraftResultSet extends NavigableResultSet implements SelfWrapper
                 return PgObjects.of(exact, Objects.requireNonNull(getString(column)));
             }
         }
-        return type.isArray() ? getArray(column) : Conversions.byType(type, value, moments);
+        Object result = type.isArray() ? getArray(column) : Conversions.byType(type, value, moments);
+        if (result instanceof Timestamp instant
+                && origin.mode().isPostgresql()
+                && !type.timeKind().isDeclared()
+                && !moments.inSession(ZoneId.systemDefault()).hasOneZone()) {
+            return new UndeclaredTimestamp(instant);
+        }
+        return result;
     }
 
     @Override

@@ -20,10 +20,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.TimeZone;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -32,6 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * classes of results. Views and indexes hold that SQL, and SQLite uses an index only for a statement that repeats it.
  * So the record may change only for a corrected result or an accepted statement. {@code -Dsent.write=true} renews it.
  */
+@Isolated
 @Tag("thorough")
 class SentSqlTests {
     private static final Path RESOURCES = Path.of("src/it/test/resources/postgres");
@@ -48,6 +53,19 @@ class SentSqlTests {
     private final StringBuilder record = new StringBuilder();
     private final ByteArrayOutputStream requests = new ByteArrayOutputStream();
     private List<String> definitions = List.of();
+
+    private final TimeZone usual = TimeZone.getDefault();
+
+    /** In other zones the SQL holds their changes of offset, which differ between JDKs. */
+    @BeforeEach
+    void moveToUtc() {
+        TimeZone.setDefault(TimeZone.getTimeZone("UTC"));
+    }
+
+    @AfterEach
+    void moveBack() {
+        TimeZone.setDefault(usual);
+    }
 
     private interface Work {
         void run(Connection connection) throws SQLException;

@@ -24,7 +24,13 @@ import org.jspecify.annotations.Nullable;
  *
  */
 record ConnectionTraits(
-        ZoneId zone, boolean millis, SchemaNames schemaNames, TypeMode types, LockScope locks, CompatibilityMode mode) {
+        ZoneId zone,
+        boolean millis,
+        SchemaNames schemaNames,
+        TypeMode types,
+        LockScope locks,
+        CompatibilityMode mode,
+        EarlierTimes earlierTimes) {
     boolean isPostgresql() {
         return mode.isPostgresql();
     }
@@ -38,13 +44,15 @@ record ConnectionTraits(
                     new SchemaNames(),
                     TypeMode.DECLARED,
                     LockScope.DATABASE,
-                    CompatibilityMode.SQLITE);
+                    CompatibilityMode.SQLITE,
+                    EarlierTimes.ALL);
         }
         try {
             Connection connection = metadata.getConnection();
             ZoneId zone = connection.isWrapperFor(TimeZoneSource.class)
                     ? connection.unwrap(TimeZoneSource.class).zone()
                     : ZoneOffset.UTC;
+            CompatibilityMode mode = unwrap(connection, CompatibilityMode.class, CompatibilityMode.SQLITE);
             return new ConnectionTraits(
                     zone,
                     writesMillis(connection),
@@ -53,7 +61,8 @@ record ConnectionTraits(
                     metadata.getDefaultTransactionIsolation() == Connection.TRANSACTION_READ_COMMITTED
                             ? LockScope.ROWS
                             : LockScope.DATABASE,
-                    unwrap(connection, CompatibilityMode.class, CompatibilityMode.SQLITE));
+                    mode,
+                    mode.isPostgresql() ? EarlierTimes.read(connection) : EarlierTimes.ALL);
         } catch (SQLException e) {
             throw new JDBCException("Could not read the settings of the Lightraft connection", e);
         }

@@ -33,6 +33,9 @@ final class DateTimeFunctions {
     private final JdbcMapping localDateTime;
     private final @Nullable JdbcMapping clockType;
 
+    /** Whether the driver knows what the columns hold, so that timestamps get {@link PostgresDateTimeSql}. */
+    private final boolean isDeclared;
+
     /**
      * @param jdbcZone the value of {@code hibernate.jdbc.time_zone}
      * @param clockType the type like which the current time is written; null for the type of the function that asks for it
@@ -41,7 +44,9 @@ final class DateTimeFunctions {
             ConnectionTraits traits,
             @Nullable TimeZone jdbcZone,
             JdbcMapping localDateTime,
-            @Nullable JdbcMapping clockType) {
+            @Nullable JdbcMapping clockType,
+            boolean isDeclared) {
+        this.isDeclared = isDeclared;
         this.traits = traits;
         this.jdbcZone = jdbcZone;
         this.localDateTime = localDateTime;
@@ -50,9 +55,15 @@ final class DateTimeFunctions {
 
     /** Returns the functions for values that are compared or combined, and so must be in one zone. */
     DateTimeFunctions among(List<? extends SqlAstNode> values) {
-        JdbcMapping source = TimestampSources.first(values);
-        if (source != null) {
-            return withClockType(source);
+        List<SqlAstNode> sources = TimestampSources.of(values);
+        if (!sources.isEmpty()) {
+            boolean hasColumn = sources.stream().anyMatch(EarlierTimes::isColumn);
+            return new DateTimeFunctions(
+                    traits,
+                    jdbcZone,
+                    localDateTime,
+                    mapping(sources.get(0)),
+                    hasColumn ? sources.stream().noneMatch(traits.earlierTimes()::include) : isDeclared);
         }
         List<? extends SqlAstNode> clocks = TimestampSources.dates(values);
         return clockType != null || clocks.isEmpty() ? this : withClockType(mapping(clocks.get(0)));
@@ -71,12 +82,21 @@ final class DateTimeFunctions {
     }
 
     private DateTimeFunctions withClockType(@Nullable JdbcMapping type) {
-        return new DateTimeFunctions(traits, jdbcZone, localDateTime, type);
+        return new DateTimeFunctions(traits, jdbcZone, localDateTime, type, isDeclared);
+    }
+
+    boolean isDeclared() {
+        return isDeclared;
+    }
+
+    private boolean isDeclaredTimestamp(SqlAstNode value) {
+        return isDeclared && kind(value) == Kind.TIMESTAMP;
     }
 
     /** Returns the type that decides the zone and the format of a value. */
     private @Nullable JdbcMapping storedType(SqlAstNode value) {
-        boolean isClock = kind(value) == Kind.TIMESTAMP && TimestampSources.of(value) == null;
+        boolean isClock = kind(value) == Kind.TIMESTAMP
+                && TimestampSources.of(List.of(value)).isEmpty();
         return isClock && clockType != null ? clockType : mapping(value);
     }
 
@@ -97,12 +117,18 @@ final class DateTimeFunctions {
 
     /** For {@code extract(unit from value)}. */
     private String extract(List<? extends SqlAstNode> arguments) {
-        return DateTimeSql.extract(unit(arguments.get(0)), operand(arguments, 1));
+        String unit = unit(arguments.get(0));
+        return unit.equals("EPOCH") && isDeclaredTimestamp(arguments.get(1))
+                ? PostgresDateTimeSql.epoch("?2")
+                : DateTimeSql.extract(unit, operand(arguments, 1));
     }
 
     /** For {@code timestampdiff(unit, from, to)}. */
     private String difference(List<? extends SqlAstNode> arguments) {
-        return DateTimeSql.difference(unit(arguments.get(0)), operand(arguments, 1), operand(arguments, 2));
+        String unit = unit(arguments.get(0));
+        return PostgresDateTimeSql.elapsed(unit, "?2", "?3")
+                .filter(sql -> isDeclaredTimestamp(arguments.get(1)) || isDeclaredTimestamp(arguments.get(2)))
+                .orElseGet(() -> DateTimeSql.difference(unit, operand(arguments, 1), operand(arguments, 2)));
     }
 
     /** For {@code timestampadd(unit, amount, value)}. */
@@ -113,6 +139,9 @@ final class DateTimeFunctions {
         boolean nanos = amount != null && amount.getJdbcJavaType().getJavaTypeClass() == Duration.class;
         String given = unit(arguments.get(0));
         String unit = nanos && given.equals("SECOND") ? "NANOSECOND" : given;
+        if (isDeclaredTimestamp(arguments.get(2))) {
+            return PostgresDateTimeSql.add(unit, "?2", "?3");
+        }
         return stored(DateTimeSql.add(unit, "?2", whole, operand(arguments, 2)), arguments.get(2));
     }
 
@@ -120,6 +149,8 @@ final class DateTimeFunctions {
     private @Nullable String truncate(List<? extends SqlAstNode> arguments) {
         if (arguments.size() != 2 || kind(arguments.get(0)) == null) {
             return null;
+        } else if (isDeclaredTimestamp(arguments.get(0))) {
+            return PostgresDateTimeSql.truncate(unit(arguments.get(1)), "?1");
         }
         return stored(DateTimeSql.truncate(unit(arguments.get(1)), operand(arguments, 0)), arguments.get(0));
     }
@@ -137,6 +168,8 @@ final class DateTimeFunctions {
         Kind to = kind(arguments.get(1));
         if (to == null) {
             return null;
+        } else if (isDeclaredTimestamp(arguments.get(0)) || isDeclaredTimestamp(arguments.get(1))) {
+            return PostgresDateTimeSql.cast("?1", to, mapping(arguments.get(1)));
         }
         String text = kind(arguments.get(0)) == null ? to.of("?1") : DateTimeSql.cast(operand(arguments, 0), to);
         return stored(text, arguments.get(1));
@@ -184,7 +217,7 @@ final class DateTimeFunctions {
 
     /** Whether a date must get a time of day before it is compared with another value, as both are texts. */
     boolean needsTimeOfDay(Expression value, Expression other) {
-        return kind(value) == Kind.DATE && kind(other) == Kind.TIMESTAMP && !traits.millis();
+        return kind(value) == Kind.DATE && kind(other) == Kind.TIMESTAMP && !traits.millis() && !isDeclared;
     }
 
     /**
@@ -194,7 +227,7 @@ final class DateTimeFunctions {
     @Nullable
     Literal literalLike(Expression value, Expression other) {
         JdbcMapping type = mapping(other);
-        if (!(value instanceof Literal literal) || other instanceof Literal || type == null) {
+        if (!(value instanceof Literal literal) || other instanceof Literal || type == null || isDeclared) {
             return null;
         }
         Object given = literal.getLiteralValue();
@@ -228,6 +261,9 @@ final class DateTimeFunctions {
         Kind known = kind(argument);
         Kind kind = known == null ? Kind.TIMESTAMP : known;
         String sql = "?" + (index + 1);
+        if (isDeclaredTimestamp(argument)) {
+            return PostgresDateTimeSql.shown(sql);
+        }
         return new Operand(isMillis(storedType(argument)) ? kind.of(sql + "/1000.0,'unixepoch'") : sql, kind);
     }
 

@@ -2,6 +2,7 @@ package io.lightraft.jdbc.hibernate;
 
 import java.lang.System.Logger.Level;
 import java.sql.Types;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
@@ -10,6 +11,7 @@ import java.time.OffsetTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.Map;
+import java.util.Optional;
 import org.hibernate.boot.model.TypeContributions;
 import org.hibernate.boot.registry.classloading.spi.ClassLoaderService;
 import org.hibernate.cfg.MappingSettings;
@@ -36,6 +38,8 @@ import org.hibernate.type.spi.TypeConfiguration;
  * Hands java.time values to the driver as they are. Through {@link java.sql.Timestamp}, a LocalDateTime would become an
  * instant, which the driver writes in another zone. Hibernate's own types for this have type codes that its date
  * arithmetic doesn't know; these have the standard codes.
+ *
+ * <p>With {@code compatibility=postgresql-15} that holds only for the columns of earlier releases; see {@link TimeBindings}.
  */
 final class DateTimeTypes {
 
@@ -53,19 +57,41 @@ final class DateTimeTypes {
         }
         TypeConfiguration types = contributions.getTypeConfiguration();
         JdbcTypeRegistry registry = types.getJdbcTypeRegistry();
-        register(types, SqlTypes.LOCAL_DATE_TIME, LocalDateTimeJavaType.INSTANCE, setting == null);
-        register(types, SqlTypes.LOCAL_DATE, LocalDateJavaType.INSTANCE, setting == null);
-        register(types, SqlTypes.LOCAL_TIME, LocalTimeJavaType.INSTANCE, setting == null);
+        register(types, SqlTypes.LOCAL_DATE_TIME, LocalDateTimeJavaType.INSTANCE, setting == null, traits);
+        register(types, SqlTypes.LOCAL_DATE, LocalDateJavaType.INSTANCE, setting == null, traits);
+        register(types, SqlTypes.LOCAL_TIME, LocalTimeJavaType.INSTANCE, setting == null, traits);
+        String storage = String.valueOf(settings.get(MappingSettings.TIMEZONE_DEFAULT_STORAGE));
+        Optional<JdbcType> instants = onPostgresql(
+                traits, registry, storage.equals("NORMALIZE") ? SqlTypes.TIMESTAMP : SqlTypes.TIMESTAMP_UTC);
         registry.addDescriptor(
-                SqlTypes.OFFSET_DATE_TIME, direct(registry, SqlTypes.OFFSET_DATE_TIME, OffsetDateTime.class));
+                SqlTypes.OFFSET_DATE_TIME, direct(registry, SqlTypes.OFFSET_DATE_TIME, OffsetDateTime.class, instants));
         registry.addDescriptor(
-                SqlTypes.ZONED_DATE_TIME, direct(registry, SqlTypes.ZONED_DATE_TIME, ZonedDateTime.class));
-        JdbcType offsetTime = switch (String.valueOf(settings.get(MappingSettings.TIMEZONE_DEFAULT_STORAGE))) {
+                SqlTypes.ZONED_DATE_TIME, direct(registry, SqlTypes.ZONED_DATE_TIME, ZonedDateTime.class, instants));
+        if (traits.isPostgresql()) {
+            Optional<JdbcType> inUtc = onPostgresql(traits, registry, SqlTypes.TIMESTAMP_UTC);
+            registry.addDescriptor(SqlTypes.INSTANT, direct(registry, SqlTypes.INSTANT, Instant.class, inUtc));
+        }
+        JdbcType offsetTime = switch (storage) {
             case "NORMALIZE" -> registry.getDescriptor(SqlTypes.TIME);
             case "NORMALIZE_UTC" -> registry.getDescriptor(SqlTypes.TIME_UTC);
-            default -> direct(registry, SqlTypes.OFFSET_TIME, OffsetTime.class); // keeps the offset
+            default -> // the direct type keeps the offset
+                direct(
+                        registry,
+                        SqlTypes.OFFSET_TIME,
+                        OffsetTime.class,
+                        onPostgresql(traits, registry, SqlTypes.TIME_UTC));
         };
         registry.addDescriptor(SqlTypes.OFFSET_TIME, offsetTime);
+    }
+
+    /** Returns the type that Hibernate has on PostgreSQL, if the URL asks for that database's behavior. */
+    private static Optional<JdbcType> onPostgresql(ConnectionTraits traits, JdbcTypeRegistry registry, int code) {
+        JdbcType standard = switch (code) {
+            case SqlTypes.TIMESTAMP -> TimestampJdbcType.INSTANCE; // the registry may have this class's by now
+            case SqlTypes.TIME -> TimeJdbcType.INSTANCE;
+            default -> registry.getDescriptor(code);
+        };
+        return Optional.of(standard).filter(type -> traits.isPostgresql() && code != SqlTypes.DATE);
     }
 
     /**
@@ -90,6 +116,8 @@ final class DateTimeTypes {
                 || !ZoneId.systemDefault().normalized().equals(traits.zone().normalized());
         if (!converts || services.requireService(ClassLoaderService.class).locateResource(COMMUNITY_DIALECT) == null) {
             return false;
+        } else if (traits.isPostgresql() && !traits.earlierTimes().exist()) {
+            return true; // it makes no difference in a column that says what it holds
         }
         System.getLogger(LightraftDialect.class.getName())
                 .log(
@@ -102,10 +130,18 @@ final class DateTimeTypes {
 
     /** @param alsoForStandardCode without the setting, Hibernate asks for the standard type code */
     private static <T> void register(
-            TypeConfiguration types, int code, JavaType<T> descriptor, boolean alsoForStandardCode) {
+            TypeConfiguration types,
+            int code,
+            JavaType<T> descriptor,
+            boolean alsoForStandardCode,
+            ConnectionTraits traits) {
         Class<T> javaType = descriptor.getJavaTypeClass();
         JdbcTypeRegistry registry = types.getJdbcTypeRegistry();
-        JdbcType type = direct(registry, code, javaType);
+        JdbcType type = direct(
+                registry,
+                code,
+                javaType,
+                onPostgresql(traits, registry, registry.getDescriptor(code).getDdlTypeCode()));
         registry.addDescriptor(code, type);
         if (alsoForStandardCode) {
             registry.addDescriptor(type);
@@ -121,8 +157,9 @@ final class DateTimeTypes {
                 .register(new BasicTypeImpl<>(descriptor, type), javaType.getSimpleName(), javaType.getName());
     }
 
-    private static JdbcType direct(JdbcTypeRegistry registry, int code, Class<?> javaType) {
-        Binding binding = new Binding(javaType, registry.getDescriptor(code));
+    private static JdbcType direct(
+            JdbcTypeRegistry registry, int code, Class<?> javaType, Optional<JdbcType> declared) {
+        Binding binding = new Binding(javaType, registry.getDescriptor(code), declared);
         return switch (binding.type.getDdlTypeCode()) {
             case Types.DATE -> new Date(binding);
             case Types.TIME, Types.TIME_WITH_TIMEZONE -> new Time(binding);
@@ -137,8 +174,26 @@ final class DateTimeTypes {
                 && (javaType == LocalDateTime.class || javaType == LocalDate.class || javaType == LocalTime.class);
     }
 
-    /** Hibernate's type that binds one java.time class directly. Other classes are bound in the standard way. */
-    private record Binding(Class<?> javaType, JdbcType type) {
+    /**
+     * Hibernate's type that binds one java.time class directly. Other classes are bound in the standard way.
+     *
+     * @param declared the type for columns that say what they hold
+     */
+    private record Binding(Class<?> javaType, JdbcType type, Optional<JdbcType> declared) {
+
+        <X> ValueBinder<X> binder(JavaType<X> value) {
+            ValueBinder<X> direct = type.getBinder(value);
+            return declared.isEmpty()
+                    ? direct
+                    : new TimeBindings.Binder<>(declared.get().getBinder(value), direct);
+        }
+
+        <X> ValueExtractor<X> extractor(JavaType<X> value) {
+            ValueExtractor<X> direct = type.getExtractor(value);
+            return declared.isEmpty()
+                    ? direct
+                    : new TimeBindings.Extractor<>(declared.get().getExtractor(value), direct);
+        }
 
         boolean handles(JavaType<?> other) {
             return other.getJavaTypeClass() == javaType;
@@ -156,13 +211,18 @@ final class DateTimeTypes {
         }
 
         @Override
+        public int getDdlTypeCode() {
+            return direct.declared.map(JdbcType::getDdlTypeCode).orElse(Types.TIMESTAMP);
+        }
+
+        @Override
         public <X> ValueBinder<X> getBinder(JavaType<X> type) {
-            return direct.handles(type) ? direct.type.getBinder(type) : super.getBinder(type);
+            return direct.handles(type) ? direct.binder(type) : super.getBinder(type);
         }
 
         @Override
         public <X> ValueExtractor<X> getExtractor(JavaType<X> type) {
-            return direct.handles(type) ? direct.type.getExtractor(type) : super.getExtractor(type);
+            return direct.handles(type) ? direct.extractor(type) : super.getExtractor(type);
         }
     }
 
@@ -176,12 +236,12 @@ final class DateTimeTypes {
 
         @Override
         public <X> ValueBinder<X> getBinder(JavaType<X> type) {
-            return direct.handles(type) ? direct.type.getBinder(type) : super.getBinder(type);
+            return direct.handles(type) ? direct.binder(type) : super.getBinder(type);
         }
 
         @Override
         public <X> ValueExtractor<X> getExtractor(JavaType<X> type) {
-            return direct.handles(type) ? direct.type.getExtractor(type) : super.getExtractor(type);
+            return direct.handles(type) ? direct.extractor(type) : super.getExtractor(type);
         }
     }
 
@@ -194,13 +254,18 @@ final class DateTimeTypes {
         }
 
         @Override
+        public int getDdlTypeCode() {
+            return direct.declared.map(JdbcType::getDdlTypeCode).orElse(Types.TIME);
+        }
+
+        @Override
         public <X> ValueBinder<X> getBinder(JavaType<X> type) {
-            return direct.handles(type) ? direct.type.getBinder(type) : super.getBinder(type);
+            return direct.handles(type) ? direct.binder(type) : super.getBinder(type);
         }
 
         @Override
         public <X> ValueExtractor<X> getExtractor(JavaType<X> type) {
-            return direct.handles(type) ? direct.type.getExtractor(type) : super.getExtractor(type);
+            return direct.handles(type) ? direct.extractor(type) : super.getExtractor(type);
         }
     }
 }

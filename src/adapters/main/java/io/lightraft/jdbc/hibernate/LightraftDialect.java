@@ -101,6 +101,14 @@ public class LightraftDialect extends LockingDialect {
 
     @Override
     protected String columnType(int code) {
+        if (traits.isPostgresql() && SqlTypes.isTemporalType(code)) {
+            return super.columnType(
+                    switch (code) {
+                        case SqlTypes.TIMESTAMP_UTC -> SqlTypes.TIMESTAMP_WITH_TIMEZONE;
+                        case SqlTypes.TIME_UTC -> SqlTypes.TIME_WITH_TIMEZONE;
+                        default -> code;
+                    });
+        }
         return switch (code) {
             case SqlTypes.FLOAT -> "float";
             case SqlTypes.TIMESTAMP, SqlTypes.TIMESTAMP_WITH_TIMEZONE -> "timestamp";
@@ -176,6 +184,9 @@ public class LightraftDialect extends LockingDialect {
         if (!Version.getVersionString().startsWith("6.")) {
             HqlJsonFunctions.register(contributions);
         }
+        if (traits.isPostgresql()) {
+            PostgresDateTimeSql.register(contributions);
+        }
         DateTimeTypes.bindOffsetTimesLikeAttributes(
                 contributions.getTypeConfiguration(), contributions.getServiceRegistry());
     }
@@ -237,6 +248,9 @@ public class LightraftDialect extends LockingDialect {
     /** For values that the database generates, as for {@code @CurrentTimestamp}. */
     @Override
     public String currentTimestamp() {
+        if (!traits.earlierTimes().areAll()) {
+            return "current_timestamp";
+        }
         return traits.millis()
                 ? "cast(round(unixepoch('subsec')*1000) as integer)"
                 : DateTimeSql.Kind.TIMESTAMP.of("'now'");

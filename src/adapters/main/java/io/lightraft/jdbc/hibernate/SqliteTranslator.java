@@ -81,7 +81,10 @@ final class SqliteTranslator<T extends JdbcOperation> extends AbstractSqlAstTran
                 traits,
                 factory.getSessionFactoryOptions().getJdbcTimeZone(),
                 factory.getTypeConfiguration().getBasicTypeForJavaType(LocalDateTime.class),
-                null);
+                null,
+                statement instanceof MutationStatement write
+                        ? !traits.earlierTimes().areIn(write.getTargetTable().getTableExpression())
+                        : !traits.earlierTimes().areAll());
     }
 
     @Override
@@ -187,7 +190,10 @@ final class SqliteTranslator<T extends JdbcOperation> extends AbstractSqlAstTran
 
     private void renderCall(SelfRenderingExpression expression, FunctionExpression call) {
         DateTimeFunctions current = dates;
-        if (DateTimeFunctions.isNow(call)) {
+        if (DateTimeFunctions.isNow(call) && current.isDeclared()) {
+            appendSql(PostgresDateTimeSql.now(call.getFunctionName()));
+            return;
+        } else if (DateTimeFunctions.isNow(call)) {
             // A parameter, because the SQL is cached and the zone's offset changes.
             appendSql(current.now(call));
             getParameterBinders()
@@ -210,7 +216,7 @@ final class SqliteTranslator<T extends JdbcOperation> extends AbstractSqlAstTran
     public void visitColumnWriteFragment(ColumnWriteFragment value) {
         boolean isNow = value.getFragment().equals(getDialect().currentTimestamp());
         DateTimeSql.Kind kind = isNow ? DateTimeFunctions.kind(value) : null;
-        if (kind == null) {
+        if (kind == null || dates.isDeclared()) {
             super.visitColumnWriteFragment(value);
         } else {
             appendSql(dates.nowLike(value, kind));
@@ -256,9 +262,11 @@ final class SqliteTranslator<T extends JdbcOperation> extends AbstractSqlAstTran
 
     @Override
     protected void visitSetAssignment(Assignment assignment) {
-        renderWith(
-                dates.among(assignment.getAssignable().getColumnReferences()),
-                () -> super.visitSetAssignment(assignment));
+        List<? extends Expression> targets =
+                assignment.getAssignable() instanceof Expression path && EarlierTimes.isColumn(path)
+                        ? List.of(path)
+                        : assignment.getAssignable().getColumnReferences();
+        renderWith(dates.among(targets), () -> super.visitSetAssignment(assignment));
     }
 
     @Override

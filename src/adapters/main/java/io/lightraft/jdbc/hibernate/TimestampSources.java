@@ -4,7 +4,6 @@ import io.lightraft.jdbc.hibernate.DateTimeSql.Kind;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import org.hibernate.metamodel.mapping.JdbcMapping;
 import org.hibernate.sql.ast.tree.SqlAstNode;
 import org.hibernate.sql.ast.tree.Statement;
 import org.hibernate.sql.ast.tree.expression.BinaryArithmeticExpression;
@@ -13,7 +12,6 @@ import org.hibernate.sql.ast.tree.expression.Expression;
 import org.hibernate.sql.ast.tree.expression.FunctionExpression;
 import org.hibernate.sql.ast.tree.insert.InsertSelectStatement;
 import org.hibernate.sql.ast.tree.select.QuerySpec;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the stored values that the current time meets in a statement. A LocalDateTime and an Instant are texts in different
@@ -23,27 +21,21 @@ final class TimestampSources {
 
     private TimestampSources() {}
 
-    /** Returns the type of the first column, parameter or literal with a date from which these values are computed. */
-    static @Nullable JdbcMapping first(List<? extends SqlAstNode> values) {
+    /** Returns the columns, parameters and literals with a date from which these values are computed. */
+    static List<SqlAstNode> of(List<? extends SqlAstNode> values) {
+        List<SqlAstNode> sources = new ArrayList<>();
         for (SqlAstNode value : values) {
-            JdbcMapping source = of(value);
-            if (source != null) {
-                return source;
+            if (value instanceof FunctionExpression call) {
+                sources.addAll(of(dates(call.getArguments())));
+            } else if (value instanceof BinaryArithmeticExpression sum) {
+                sources.addAll(of(List.of(sum.getLeftHandOperand(), sum.getRightHandOperand())));
+            } else if (value instanceof CaseSearchedExpression choice) {
+                sources.addAll(of(results(choice)));
+            } else if (hasDate(value)) {
+                sources.add(value);
             }
         }
-        return null;
-    }
-
-    /** Returns null for a value without a date, and for one that depends only on the current time. */
-    static @Nullable JdbcMapping of(SqlAstNode value) {
-        if (value instanceof FunctionExpression call) {
-            return first(dates(call.getArguments()));
-        } else if (value instanceof BinaryArithmeticExpression sum) {
-            return first(List.of(sum.getLeftHandOperand(), sum.getRightHandOperand()));
-        } else if (value instanceof CaseSearchedExpression choice) {
-            return first(results(choice));
-        }
-        return hasDate(value) ? DateTimeFunctions.mapping(value) : null;
+        return sources;
     }
 
     static List<? extends SqlAstNode> dates(List<? extends SqlAstNode> values) {

@@ -1,5 +1,7 @@
 package io.lightraft.jdbc.spring;
 
+import io.lightraft.jdbc.value.CompatibilityMode;
+import io.lightraft.jdbc.value.UndeclaredTimestamp;
 import java.sql.JDBCType;
 import java.sql.Timestamp;
 import java.time.LocalDate;
@@ -26,13 +28,14 @@ final class LocalTimes {
      *
      * @param zone the time zone in which the driver writes instants
      */
-    static List<Object> converters(ZoneId zone) {
+    static List<Object> converters(ZoneId zone, CompatibilityMode mode) {
+        ReadDateTime dateTime = new ReadDateTime(zone, mode);
         return List.of(
                 new WriteDate(),
                 new WriteTime(),
-                new ReadDateTime(zone),
-                new ReadDate(new ReadDateTime(zone)),
-                new ReadTime(new ReadDateTime(zone)),
+                dateTime,
+                new ReadDate(dateTime),
+                new ReadTime(dateTime),
                 new ReadOffsetDateTime(zone));
     }
 
@@ -53,10 +56,12 @@ final class LocalTimes {
     }
 
     @ReadingConverter
-    private record ReadDateTime(ZoneId zone) implements Converter<Timestamp, LocalDateTime> {
+    private record ReadDateTime(ZoneId zone, CompatibilityMode mode) implements Converter<Timestamp, LocalDateTime> {
         @Override
         public LocalDateTime convert(Timestamp moment) {
-            return moment.toInstant().atZone(zone).toLocalDateTime();
+            return mode.isPostgresql() && !(moment instanceof UndeclaredTimestamp)
+                    ? moment.toLocalDateTime()
+                    : moment.toInstant().atZone(zone).toLocalDateTime();
         }
     }
 

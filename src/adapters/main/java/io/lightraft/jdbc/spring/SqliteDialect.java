@@ -85,7 +85,7 @@ public final class SqliteDialect extends AbstractDialect implements JdbcDialect 
 
     @Override
     public Collection<Object> getConverters() {
-        List<Object> converters = new ArrayList<>(LocalTimes.converters(zone));
+        List<Object> converters = new ArrayList<>(LocalTimes.converters(zone, mode));
         PgObjects.TYPE.map(PgObjectText::new).ifPresent(converters::add);
         return converters;
     }

@@ -119,6 +119,9 @@ final class Casts {
             throw Invalid.value(
                     "22008", quoted(text) + " is outside the years 0 to 9999 in the URL's zone. Write 'infinity'.");
         }
+        if (to.is(Kind.TIME) && to.time().isDeclared()) {
+            return form; // unlike MySQL's, it holds no durations
+        }
         return form.or(() -> to.is(Kind.TIME) ? dateTimes.timeForm(text) : dateTimes.timestampForm(text));
     }
 

@@ -3,6 +3,7 @@ package io.lightraft.jdbc.postgres;
 import io.lightraft.jdbc.keys.RebuildScript;
 import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.text.ParsedSql;
+import io.lightraft.jdbc.value.TimeKind;
 import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
 import java.util.ArrayList;
@@ -98,7 +99,8 @@ final class Schema {
     /** Whether the cluster has left the rules of the last release, whose nodes and drivers convert times by class. */
     boolean hasRules11() throws SQLException {
         // A node of the last release doesn't know this pragma, and gives no row.
-        return names("PRAGMA rules_version").stream().anyMatch(version -> Integer.parseInt(version) >= 11);
+        return names("PRAGMA rules_version").stream()
+                .anyMatch(version -> Integer.parseInt(version) >= TimeKind.FIRST_RULES);
     }
 
     boolean isOn(String pragma) throws SQLException {

@@ -14,6 +14,8 @@ import java.sql.Timestamp;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -81,7 +83,18 @@ public final class Escapes {
         if (close != open + 3 || !tokens.word(open + 2).startsWith("'")) {
             throw invalid(tokens, open, close);
         }
-        Object value = moments.write(parse(tokens.word(open + 1), tokens.name(open + 2)), null);
+        Object given = parse(tokens.word(open + 1), tokens.name(open + 2));
+        if (given instanceof Timestamp moment && !moments.hasOneZone()) {
+            // Only the column can tell whether it is a wall time or an instant, and this text serves as either.
+            ZonedDateTime local = moment.toLocalDateTime().atZone(ZoneId.systemDefault());
+            tokens.replace(
+                    open,
+                    close,
+                    "'" + moments.write(moment.toLocalDateTime(), null)
+                            + local.withLaterOffsetAtOverlap().getOffset() + "'");
+            return Optional.empty();
+        }
+        Object value = moments.write(given, null);
         if (!(value instanceof String text)) {
             tokens.replace(open, close, "(" + value + ")");
             return Optional.empty();

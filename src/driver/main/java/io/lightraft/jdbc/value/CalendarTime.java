@@ -60,8 +60,11 @@ public record CalendarTime(Date value, Calendar calendar) {
         return calendar == null ? TimeZone.getDefault() : calendar.getTimeZone();
     }
 
-    /** Returns a program's value without its calendar. */
+    /** Returns a program's value without its calendar. Of a {@link TimeByColumn}, it is the one that meets no column. */
     public static @Nullable Object unwrap(@Nullable Object given) {
+        if (given instanceof TimeByColumn both) {
+            return unwrap(both.earlier());
+        }
         return given instanceof CalendarTime time ? time.value : given;
     }
 }

@@ -76,6 +76,7 @@ public final class Conversions {
             ZonedDateTime zoned = zoned(value, moments);
             return zoned == null ? null : GregorianCalendar.from(zoned);
         });
+        TYPES.put(TimeKind.class, (value, moments) -> moments.type().timeKind());
         putParsed(Duration.class, Duration::parse);
         putParsed(Period.class, Period::parse);
         putParsed(Year.class, text -> Year.of(Integer.parseInt(text)));
@@ -153,7 +154,7 @@ public final class Conversions {
                 case Types.TIME:
                     return orSame(moments.time(value, null), value);
                 case Types.TIMESTAMP:
-                    return value.toString().endsWith("infinity")
+                    return TimeResults.isInfinite(value) && !type.timeKind().isDeclared()
                             ? value
                             : orSame(moments.timestamp(value, null), value);
                 case Types.DECIMAL, Types.NUMERIC:

@@ -90,6 +90,7 @@ public record DateTimes(ZoneId zone, boolean asMillis, ZoneId session) {
         return value instanceof java.util.Date
                 || value instanceof Calendar
                 || value instanceof CalendarTime
+                || value instanceof TimeByColumn
                 || value instanceof TemporalAccessor;
     }
 
@@ -102,6 +103,10 @@ public record DateTimes(ZoneId zone, boolean asMillis, ZoneId session) {
             return date.getTime();
         } else if (value instanceof Timestamp moment) {
             return moment(moment.toInstant(), of);
+        } else if (value.equals(OffsetDateTime.MAX) || value.equals(OffsetDateTime.MIN)) {
+            return DATE_TIME.format((OffsetDateTime) value); // no zone can show them
+        } else if (value instanceof java.sql.Date date && date.getTime() < Long.MIN_VALUE / 2) {
+            return LocalDate.MIN.toString(); // its own fields lack the era
         } else if (value instanceof java.sql.Date date) {
             // Before 1900, Java's legacy date classes use other zone offsets than java.time.
             return (of == null ? date.toLocalDate() : local(date, of).toLocalDate()).toString();

@@ -3,7 +3,10 @@ package io.lightraft.jdbc.value;
 import java.math.BigDecimal;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
+import java.sql.Time;
+import java.sql.Timestamp;
 import java.sql.Types;
+import java.util.Date;
 import java.util.Locale;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +32,20 @@ public final class TargetTypes {
             case Types.CHAR, Types.VARCHAR, Types.LONGVARCHAR, Types.NCHAR, Types.NVARCHAR, Types.LONGNVARCHAR ->
                 text(value);
             default -> value;
+        };
+    }
+
+    /** Gives a {@link Date} of any subclass that of the named type, as PostgreSQL's driver does. */
+    @SuppressWarnings("JavaUtilDate")
+    public static @Nullable Object convertDate(@Nullable Object value, int type) {
+        if (!(value instanceof Date date)) {
+            return value;
+        }
+        return switch (type) {
+            case Types.DATE -> new java.sql.Date(date.getTime());
+            case Types.TIME -> new Time(date.getTime());
+            case Types.TIMESTAMP -> date instanceof Timestamp ? date : new Timestamp(date.getTime());
+            default -> date;
         };
     }
 

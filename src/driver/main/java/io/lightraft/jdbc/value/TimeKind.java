@@ -25,6 +25,9 @@ public record TimeKind(Holds holds, OptionalInt precision) {
 
     public static final int MICROSECONDS = 6;
 
+    /** The first version of the cluster's rules under which a new column is declared. */
+    public static final int FIRST_RULES = 11;
+
     public static final TimeKind UNDECLARED = new TimeKind(Holds.UNDECLARED, OptionalInt.empty());
     public static final TimeKind INSTANT = new TimeKind(Holds.INSTANT, OptionalInt.of(MICROSECONDS));
     public static final TimeKind WALL_TIME = new TimeKind(Holds.WALL_TIME, OptionalInt.of(MICROSECONDS));

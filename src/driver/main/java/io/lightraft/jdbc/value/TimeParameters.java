@@ -16,6 +16,7 @@ import java.util.Calendar;
 import java.util.Date;
 import java.util.Optional;
 import java.util.TimeZone;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("JavaUtilDate")
 public record TimeParameters(DateTimes dateTimes) {
 
+    private static final Pattern END_OF_DAY = Pattern.compile("24:00(:00(\\.0*)?)?");
     private static final Instant FIRST = Instant.parse("-0001-12-30T00:00:00Z");
     private static final Instant LAST = Instant.parse("+10000-01-02T00:00:00Z");
 
@@ -44,6 +46,8 @@ public record TimeParameters(DateTimes dateTimes) {
     public Optional<Object> convert(@Nullable Object given, DeclaredType type, TimeKind kind) {
         if (given == null || !type.isDateOrTime()) {
             return Optional.empty();
+        } else if (given instanceof TimeByColumn both) {
+            return convert(kind.isDeclared() ? both.declared() : both.earlier(), type, kind);
         } else if (type.isTimestamp() && keepsEarlierConversion(given, kind)) {
             return Optional.empty();
         } else if (type.isTime()) {
@@ -56,6 +60,9 @@ public record TimeParameters(DateTimes dateTimes) {
 
     /** Returns a value that is compared with dates. Those of {@code java.time} keep their time of day. */
     public Optional<Object> besideDates(@Nullable Object given) {
+        if (given instanceof TimeByColumn both) {
+            return besideDates(both.earlier());
+        }
         boolean isInstant =
                 given instanceof Instant || given instanceof OffsetDateTime || given instanceof ZonedDateTime;
         if (isInstant) {
@@ -108,7 +115,9 @@ public record TimeParameters(DateTimes dateTimes) {
 
     /** Returns empty for what is no date or time, and for the years that stand for infinity. */
     private Optional<Reading> read(Object given) {
-        if (given instanceof String text) {
+        if (given instanceof String text && END_OF_DAY.matcher(text).matches()) {
+            return read(LocalTime.MAX);
+        } else if (given instanceof String text) {
             return DateTimes.parseLeniently(text)
                     .map(parsed -> new Reading(parsed.local(), parsed.offset(), parsed.hasDate()));
         } else if (given instanceof CalendarTime time) {

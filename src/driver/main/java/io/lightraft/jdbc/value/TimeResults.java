@@ -79,12 +79,23 @@ public record TimeResults(DateTimes dateTimes, DeclaredType type) {
         return text.hasDate() ? OffsetDateTime.ofInstant(stored.toInstant(), dateTimes.session()) : stored;
     }
 
+    static boolean isInfinite(@Nullable Object value) {
+        return "infinity".equals(value) || "-infinity".equals(value);
+    }
+
+    /** Returns the milliseconds that PostgreSQL's driver has for an infinity. */
+    private static long infinity(@Nullable Object value) {
+        return "infinity".equals(value) ? 9_223_372_036_825_200_000L : -9_223_372_036_832_400_000L;
+    }
+
     private static Timestamp legacy(OffsetDateTime time) {
         return CalendarTime.showing(time.withOffsetSameInstant(ZoneOffset.UTC).toLocalDateTime(), UTC);
     }
 
     public @Nullable Timestamp timestamp(@Nullable Object value, @Nullable Calendar calendar) throws SQLException {
-        if (value != null && isDeclaredInstant(value)) {
+        if (isInfinite(value) && type.timeKind().isDeclared()) {
+            return new Timestamp(infinity(value));
+        } else if (value != null && isDeclaredInstant(value)) {
             return legacy(shown(value));
         } else if (value != null && (holds(Holds.WALL_TIME, value) || isDate(value))) {
             return CalendarTime.showing(DateTimes.parse(value).local(), CalendarTime.zoneOf(calendar));
@@ -95,7 +106,9 @@ public record TimeResults(DateTimes dateTimes, DeclaredType type) {
     public @Nullable Date date(@Nullable Object value, @Nullable Calendar calendar) throws SQLException {
         TimeZone zone = CalendarTime.zoneOf(calendar);
         LocalDate day;
-        if (value != null && readsInstant(value, calendar)) {
+        if (isInfinite(value)) {
+            return new Date(infinity(value));
+        } else if (value != null && readsInstant(value, calendar)) {
             day = CalendarTime.shown(legacy(shown(value)), zone).toLocalDate();
         } else if (value != null && (holds(Holds.WALL_TIME, value) || isDate(value))) {
             day = DateTimes.parse(value).local().toLocalDate();
@@ -106,7 +119,11 @@ public record TimeResults(DateTimes dateTimes, DeclaredType type) {
     }
 
     public @Nullable Time time(@Nullable Object value, @Nullable Calendar calendar) throws SQLException {
-        if (value == null || !readsInstant(value, calendar)) {
+        if (value != null && holds(Holds.WALL_TIME, value) && type.isTime() && LocalTime.MAX.equals(localTime(value))) {
+            LocalDateTime endOfDay = LocalDate.EPOCH.plusDays(1).atStartOfDay();
+            return new Time(CalendarTime.showing(endOfDay, CalendarTime.zoneOf(calendar))
+                    .getTime());
+        } else if (value == null || !readsInstant(value, calendar)) {
             return dateTimes.time(value, calendar);
         }
         return new Time(shown(value).with(LocalDate.EPOCH).toInstant().toEpochMilli());
@@ -128,7 +145,7 @@ public record TimeResults(DateTimes dateTimes, DeclaredType type) {
     /** PostgreSQL's driver gives all timestamps the offset of UTC, and reads a wall time as one of UTC. */
     @Nullable
     OffsetDateTime offsetDateTime(Object value) throws SQLException {
-        if (value.equals("infinity") || value.equals("-infinity")) {
+        if (isInfinite(value)) {
             return value.equals("infinity") ? OffsetDateTime.MAX : OffsetDateTime.MIN;
         } else if (holds(Holds.WALL_TIME, value)) {
             return DateTimes.parse(value).local().atOffset(ZoneOffset.UTC);
@@ -142,7 +159,7 @@ public record TimeResults(DateTimes dateTimes, DeclaredType type) {
     /** {@code types=declared} stores the last and the first date as PostgreSQL's driver does. */
     @Nullable
     LocalDateTime localDateTime(Object value) throws SQLException {
-        if (value.equals("infinity") || value.equals("-infinity")) {
+        if (isInfinite(value)) {
             return value.equals("infinity") ? LocalDateTime.MAX : LocalDateTime.MIN;
         }
         return isDeclaredInstant(value) ? shown(value).toLocalDateTime() : dateTimes.dateTime(value);
