@@ -237,6 +237,8 @@ public record DateTimes(ZoneId zone, boolean asMillis, ZoneId session) {
             return millisForm(text);
         } else if (value instanceof CalendarTime time) {
             return millis(time.value());
+        } else if (value instanceof TimeByColumn both) {
+            return millis(both.earlier());
         } else if (value instanceof LocalDateTime local) {
             return millis(local.atZone(jvm));
         } else if (value instanceof LocalDate day) {

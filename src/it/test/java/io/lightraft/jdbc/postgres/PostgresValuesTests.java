@@ -25,6 +25,7 @@ import org.jooq.impl.SQLDataType;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.postgresql.PGStatement;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.simple.SimpleJdbcInsert;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
@@ -228,6 +229,6 @@ class PostgresValuesTests {
         db.update("INSERT INTO t VALUES (?)", new Timestamp(Long.MAX_VALUE));
 
         assertThat(db.queryForObject("SELECT expires FROM t WHERE expires > now()", Timestamp.class))
-                .isEqualTo(new Timestamp(Long.MAX_VALUE));
+                .isEqualTo(new Timestamp(PGStatement.DATE_POSITIVE_INFINITY));
     }
 }
