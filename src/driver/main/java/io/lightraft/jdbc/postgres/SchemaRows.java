@@ -7,6 +7,7 @@ import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.text.CreateTable.Column;
 import io.lightraft.jdbc.text.CreateTable.Constraint;
 import io.lightraft.jdbc.text.SqlNames;
+import io.lightraft.jdbc.value.TimeKind;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -178,6 +179,10 @@ final class SchemaRows {
         List<String> typeNames = column.flatMap(Enums::typeOf)
                 .map(enumName -> List.of("USER-DEFINED", lower(enumName)))
                 .orElse(TYPES.getOrDefault(type.size().name(), List.of(plain, plain)));
+        if (column.map(DataType::ofStored).orElse(type).time().holds() == TimeKind.Holds.INSTANT
+                && column.isPresent()) {
+            typeNames = List.of(plain + " with time zone", plain + "tz");
+        }
         long length = type.is(DataType.Kind.TEXT) ? type.size().precision() : 0;
         add(
                 Kind.COLUMNS,

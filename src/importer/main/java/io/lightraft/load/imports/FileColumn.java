@@ -8,6 +8,7 @@ import io.lightraft.sql.schema.TableColumn;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -35,6 +36,7 @@ final class FileColumn {
     /** Whether the table is one for {@code compatibility=postgresql-15}, whose values must have the driver's forms. */
     private final boolean needsForm;
 
+    private final Optional<TimestampLimit> timestampLimit;
     private final OptionalInt scale;
     private ColumnProfile profile;
     private ColumnDecision decision = ColumnDecision.TEXT;
@@ -45,7 +47,9 @@ final class FileColumn {
             Affinity affinity,
             TargetKind kind,
             Syntax syntax,
-            boolean needsForm) {
+            boolean needsForm,
+            Optional<TimestampLimit> timestampLimit) {
+        this.timestampLimit = timestampLimit;
         this.name = name;
         this.target = target;
         this.affinity = affinity;
@@ -84,8 +88,18 @@ final class FileColumn {
     /** Returns what is stored for a String, Quoted or Typed of the {@link RowSource}. */
     @Nullable
     Object convert(long line, Object value) {
-        Object converted = asDecided(line, value);
+        Object converted = asDecided(
+                line, timestampLimit.map(limit -> fitted(value, limit)).orElse(value));
         return needsForm && converted != null ? inForm(line, converted) : converted;
+    }
+
+    private static Object fitted(Object value, TimestampLimit limit) {
+        if (value instanceof Quoted quoted) {
+            return new Quoted(limit.fit(quoted.text()));
+        } else if (value instanceof Typed typed) {
+            return typed.value() instanceof String text ? Typed.text(limit.fit(text)) : typed;
+        }
+        return limit.fit((String) value);
     }
 
     /** What can't be given the form stays as it is, for the column's CHECK to refuse. */

@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -214,8 +215,16 @@ final class TableImport {
             boolean isLeftOut = existing != null && target == null;
             TargetKind kind = isLeftOut || options.keepsText(name) ? TargetKind.AS_WRITTEN : TargetKind.of(target);
             Affinity affinity = existing == null || target == null ? Affinity.BLOB : existing.affinity(target);
+            Optional<TimestampLimit> limit =
+                    existing == null || target == null ? Optional.empty() : existing.timestampLimit(target);
             columns.add(new FileColumn(
-                    name, target, affinity, kind, source.syntax(), existing != null && existing.isForPostgresql()));
+                    name,
+                    target,
+                    affinity,
+                    kind,
+                    source.syntax(),
+                    existing != null && existing.isForPostgresql(),
+                    limit));
         }
     }
 

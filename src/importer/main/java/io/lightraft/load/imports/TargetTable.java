@@ -71,6 +71,10 @@ record TargetTable(
         return SqlDialect.ofTables(List.of(definition.sql())).orElseThrow() == SqlDialect.POSTGRESQL;
     }
 
+    Optional<TimestampLimit> timestampLimit(TableColumn column) {
+        return TimestampLimit.of(column.name(), definition.sql());
+    }
+
     boolean replacesOnConflict() {
         return definition.resolvesConflictsBy("REPLACE");
     }

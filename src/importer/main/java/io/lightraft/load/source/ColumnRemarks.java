@@ -64,7 +64,7 @@ final class ColumnRemarks {
             case TIME -> List.of(TIME_LITERALS);
             case OFFSET_TIME -> List.of("times with an offset are compared as text. Compare them with time()");
             case DATE_TIME ->
-                isUtc
+                isUtc && type.limit().isEmpty()
                         ? List.of(
                                 TIME_LITERALS,
                                 "timestamps without a zone are unchanged, but a Date or Timestamp now reads them as UTC (see --zone)")
@@ -73,7 +73,7 @@ final class ColumnRemarks {
                 List.of(
                         TIME_LITERALS,
                         "instants are stored in " + (isUtc ? "UTC" : zone)
-                                + ", and SQL sees their day and hour there. If the source showed them in another zone, import with --zone");
+                                + " (see --zone). With compatibility=postgresql-15, SQL sees them in the session's zone");
         };
     }
 

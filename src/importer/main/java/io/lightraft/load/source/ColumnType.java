@@ -1,5 +1,6 @@
 package io.lightraft.load.source;
 
+import io.lightraft.jdbc.value.TimeKind;
 import io.lightraft.sql.text.Token;
 import java.util.List;
 import java.util.Optional;
@@ -172,6 +173,15 @@ record ColumnType(
 
     ColumnType limitedTo(String name, UnaryOperator<String> condition) {
         return new ColumnType(kind, declaration, storage, template, Optional.of(new Limit(name, condition)), remarks);
+    }
+
+    /** Records whether a time or timestamp has a zone, and its precision, as {@code compatibility=postgresql-15} does. */
+    ColumnType withTimeKind() {
+        TimeKind time =
+                kind == ValueKind.INSTANT || kind == ValueKind.OFFSET_TIME ? TimeKind.INSTANT : TimeKind.WALL_TIME;
+        String name =
+                time.rounded(declaration.scale.orElse(TimeKind.MICROSECONDS)).limitOf(declaration.name);
+        return kind == ValueKind.DATE ? this : limitedTo(name, column -> column + " IS " + column);
     }
 
     ColumnType unlimited() {

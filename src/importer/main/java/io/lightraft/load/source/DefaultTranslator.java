@@ -76,14 +76,26 @@ final class DefaultTranslator {
         return NOW.matcher(expression).matches();
     }
 
-    /** SQLite knows no zone but UTC, so it can follow only one without summer time. */
+    /** Whether a current time is a local one. MySQL's DATETIME may also hold instants, so its default stays one. */
+    static boolean followsSession(String expression, ColumnType type) {
+        boolean isWallTime = type.kind() == ValueKind.DATE_TIME && type.limit().isPresent();
+        return (isWallTime || type.kind() == ValueKind.DATE || type.kind() == ValueKind.TIME)
+                && !IN_UTC.matcher(expression).find();
+    }
+
+    /** An instant's default can follow only a zone without summer time. Other times are those of the session. */
     private Optional<String> currentTime(String expression, ColumnType type) {
         ZoneId wanted = IN_UTC.matcher(expression).find() ? ZoneOffset.UTC : zone;
-        if (!(wanted instanceof ZoneOffset offset)) {
+        boolean isLocal = followsSession(expression, type);
+        boolean isUtc = !isLocal && wanted.equals(ZoneOffset.UTC);
+        String now;
+        if (isLocal) {
+            now = "'now', 'utc', 'localtime'";
+        } else if (wanted instanceof ZoneOffset offset) {
+            now = isUtc ? "'now'" : "'now', '" + offset.getTotalSeconds() + " seconds'";
+        } else {
             return Optional.empty();
         }
-        boolean isUtc = offset.equals(ZoneOffset.UTC);
-        String now = isUtc ? "'now'" : "'now', '" + offset.getTotalSeconds() + " seconds'";
         boolean hasWholeSeconds = type.declaration().scale().equals(OptionalInt.of(0)) || expression.contains("(0)");
         String time = hasWholeSeconds ? "%H:%M:%S.000" : "%H:%M:%f";
         String dateAndTime = "%Y-%m-%d " + (DATE_ONLY.matcher(expression).find() ? "00:00:00.000" : time);

@@ -129,10 +129,12 @@ final class H2Dialect implements Dialect {
             case "DATE" -> ColumnType.DATE;
             case "TIME" -> ColumnType.TIME;
             case "TIME WITH TIME ZONE" -> ColumnType.OFFSET_TIME;
-            case "TIMESTAMP" -> ColumnType.DATE_TIME;
+            case "TIMESTAMP" -> ColumnType.DATE_TIME.withTimeKind();
             case "TIMESTAMP WITH TIME ZONE" ->
-                ColumnType.INSTANT.withRemark(
-                        "timestamps keep their instant, not their offset. If you need it, give it a column");
+                ColumnType.INSTANT
+                        .withTimeKind()
+                        .withRemark(
+                                "timestamps keep their instant, not their offset. If you need it, give it a column");
             default -> ColumnType.unknown(name);
         };
     }

@@ -32,7 +32,7 @@ final class MySqlTypes {
         if (extra.contains("INVISIBLE")) {
             type = type.withRemark(Dialect.NOW_VISIBLE);
         }
-        if (type.limit().isPresent() && !column.getBoolean("is_strict")) {
+        if (type.limit().isPresent() && !type.kind().isTemporal() && !column.getBoolean("is_strict")) {
             type = type.unlimited()
                     .withRemark(
                             "the source's sql_mode cuts values to their length, range or UNSIGNED; here they are stored whole. Cut them in the application");
@@ -89,7 +89,11 @@ final class MySqlTypes {
             case "date" -> ColumnType.DATE.readAs(AS_PRINTED);
             case "time" -> ColumnType.TIME.readAs(AS_PRINTED).withScale(secondDigits);
             case "datetime" -> ColumnType.DATE_TIME.readAs(AS_PRINTED).withScale(secondDigits);
-            case "timestamp" -> ColumnType.INSTANT.readAs("concat(%s, 'Z')").withScale(secondDigits);
+            case "timestamp" ->
+                ColumnType.INSTANT
+                        .readAs("concat(%s, 'Z')")
+                        .withScale(secondDigits)
+                        .withTimeKind();
             case "set", "inet4", "inet6" -> ColumnType.unknown(name);
             default ->
                 ColumnType.BLOB.withRemark("values of the type " + name

@@ -158,7 +158,9 @@ final class PostgresDialect implements Dialect {
             default -> ColumnType.unknown(name);
         };
         if (type.kind().isTemporal()) {
-            return (modifier < 0 ? type : type.withScale(modifier)).readAs("(%s)::text");
+            return (modifier < 0 ? type : type.withScale(modifier))
+                    .withTimeKind()
+                    .readAs("(%s)::text");
         }
         return column.getBoolean("is_always_generated") ? type.withRemark(ACCEPTS_IDS) : type;
     }

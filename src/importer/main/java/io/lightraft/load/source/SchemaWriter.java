@@ -239,7 +239,9 @@ final class SchemaWriter {
         Optional<String> value = defaults.translate(expression, column.type());
         if (value.isEmpty()) {
             report.leaveOut(table.name(), "DEFAULT " + expression + " of " + column.name());
-        } else if (DefaultTranslator.isCurrentTime(expression) && column.type().kind() != ValueKind.INSTANT) {
+        } else if (DefaultTranslator.isCurrentTime(expression)
+                && column.type().kind() == ValueKind.DATE_TIME
+                && column.type().limit().isEmpty()) {
             report.remark(
                     table.nameOf(column),
                     "the default is the time in UTC or in --zone, not in the session's zone. For another, give the value");
