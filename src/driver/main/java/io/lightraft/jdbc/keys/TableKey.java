@@ -59,6 +59,21 @@ public record TableKey(List<String> columns, List<String> primaryKey, boolean is
                 .toList();
     }
 
+    /** Adds the definition of a TEMP table with times to the rows of {@link #QUERY}. It says what those hold. */
+    static List<@Nullable Object[]> withTemporaryDefinition(
+            String table, List<@Nullable Object[]> rows, TableKeys.Query query) throws SQLException {
+        boolean hasTimes = rows.stream()
+                .anyMatch(row -> DeclaredType.of((String) row[DECLARED_TYPE]).isDateOrTime());
+        if (!hasTimes || !definitionsOf(rows).isEmpty()) {
+            return rows;
+        }
+        List<@Nullable Object[]> all = new ArrayList<>(rows);
+        all.addAll(query.run(
+                "SELECT sql, 0, 0, 0, 0, NULL, 0, -1 FROM sqlite_temp_schema WHERE name = ? COLLATE NOCASE AND type = 'table'",
+                table));
+        return all;
+    }
+
     private static List<@Nullable Object[]> columnRows(List<@Nullable Object[]> rows) {
         return rows.stream().filter(row -> !isDefinition(row)).toList();
     }

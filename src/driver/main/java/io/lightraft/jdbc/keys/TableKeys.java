@@ -216,7 +216,7 @@ public final class TableKeys {
         }
         Entry entry = new Entry(
                 key,
-                TableKey.columnsOf(table, rows),
+                TableKey.columnsOf(table, TableKey.withTemporaryDefinition(table, rows, query)),
                 TableKey.definitionsOf(rows),
                 new ConcurrentHashMap<>(),
                 new ConcurrentHashMap<>(),

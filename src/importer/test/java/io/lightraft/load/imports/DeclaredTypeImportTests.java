@@ -49,6 +49,20 @@ class DeclaredTypeImportTests extends ImportTestBase {
         assertThat(imported("v\n" + value).notes()).singleElement().asString().startsWith("column \"v\": ");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "TIMESTAMP(6), 2026-06-01T09:00:00.1234567+02:00, 2026-06-01 09:00:00.123457",
+        "TIMESTAMPTZ(0), 2026-06-01 09:00:00.5+02, 2026-06-01 07:00:01.000"
+    })
+    void aTimestampFitsWhatItsColumnHolds(String limit, String written, String stored) throws IOException {
+        sql.run("CREATE TABLE t /* in schema default */ (v TIMESTAMP CONSTRAINT \"v fits " + limit
+                + "\" CHECK (\"v\" IS \"v\"))");
+
+        imported("v\n" + written + "\n");
+
+        assertThat(sql.rows("SELECT v FROM t")).containsExactly(List.of(stored));
+    }
+
     @Test
     void theTypeAnyKeepsTextOnlyInAStrictTable() throws IOException {
         String oversized = "v\n123456789012345678901\n";

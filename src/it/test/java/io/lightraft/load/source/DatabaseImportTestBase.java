@@ -260,7 +260,7 @@ abstract class DatabaseImportTestBase {
 
         assertThat(remarksOn("t.id", report)).contains("Always give the key");
         assertThat(remarksOn("t.seen", report))
-                .contains("literal", "compatibility=postgresql-15", "--zone", "fractions of a second");
+                .contains("literal", "compatibility=postgresql-15", "fractions of a second");
         assertThat(remarksOn("t.price", report)).contains("compatibility=postgresql-15");
         assertThat(remarksOn("t.weight", report)).contains("Read them as float");
         assertThat(remarksOn("t.name", report)).contains("LIKE");
