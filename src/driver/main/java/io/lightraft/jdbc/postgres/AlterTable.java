@@ -414,12 +414,15 @@ final class AlterTable {
             finish();
         }
         Column column = edit().column(columnName);
-        DataType type = tables.typeNamed(action.until("COLLATE", "USING", "NOT NULL", "NULL", "DEFAULT"));
+        String written = action.until("COLLATE", "USING", "NOT NULL", "NULL", "DEFAULT");
+        DataType type = tables.typeNamed(written);
         String collation = action.sees("COLLATE") ? action.until("USING") : "";
         String value = action.accept("USING") ? action.rest() : quote(columnName);
         boolean isCollated = column.has("COLLATE") || !collation.isEmpty();
         if (type.widens(DataType.of(column.type())) && !isCollated && onlyCasts(value, columnName, type)) {
             change().widen(column, type);
+        } else if (DataType.of(written).declares(DataType.ofStored(column)) && onlyCasts(value, columnName, type)) {
+            declare(column, DataType.of(written));
         } else {
             convert(column, type, collation, value);
         }
@@ -430,6 +433,23 @@ final class AlterTable {
             setNotNull(column);
         } else if (action.accept("NULL")) {
             dropNotNull(column);
+        }
+    }
+
+    /** Records what a timestamp column holds. Its rows stay as they are, unless the type has fewer places. */
+    private void declare(Column column, DataType type) throws SQLException {
+        change().widen(column, type.unrounded());
+        if (type.isWallTime() && column.has("DEFAULT")) {
+            Column old = Column.of(column.sql());
+            column.remove("DEFAULT");
+            column.add("DEFAULT "
+                    + Clocks.inLocalDefault(
+                            old.defaultValue(), tables.castsOfDefaults().times.zones()));
+            change().defaultChanged(old, column);
+        }
+        if (!type.equals(type.unrounded())) {
+            finish();
+            convert(edit().column(column.name()), type, "", quote(column.name()));
         }
     }
 
@@ -470,6 +490,9 @@ final class AlterTable {
             boolean isComputedTime =
                     oldType.isTemporal() && type.isTemporal() && old.sql().matches("(?is)\\(.*|CURRENT_\\w+");
             String value = isComputedTime ? tables.castsOfDefaults().convert(old, type) : old.sql();
+            if (oldType.isInstant() && value.startsWith("'")) { // it is read again, in the session's zone
+                value = SqlNames.literal(tables.casts.inSession(new Cursor(value).word(), type));
+            }
             edit.setType(column, type);
             if (column.has("DEFAULT")) {
                 edit.setDefault(column, type, value);

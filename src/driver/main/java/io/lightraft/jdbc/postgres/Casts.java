@@ -213,7 +213,7 @@ final class Casts {
     }
 
     /** Returns the text that the session shows for a stored instant. An undeclared timestamp takes it as it is stored. */
-    private String inSession(String stored, DataType to) {
+    String inSession(String stored, DataType to) {
         return to.isUndeclared()
                 ? stored
                 : new TimeResults(dateTimes, DataType.INSTANT.size().holding(TimeKind.INSTANT)).text(stored);

@@ -4,10 +4,12 @@ import io.lightraft.jdbc.postgres.DataType.Kind;
 import io.lightraft.jdbc.postgres.Types.Typed;
 import io.lightraft.jdbc.syntax.Dialect;
 import io.lightraft.jdbc.syntax.Names;
+import io.lightraft.jdbc.syntax.Syntax;
 import io.lightraft.jdbc.syntax.SyntaxTree;
 import io.lightraft.jdbc.text.Declaration;
 import io.lightraft.jdbc.text.TableColumn;
 import io.lightraft.jdbc.value.DeclaredType;
+import io.lightraft.jdbc.value.TimeKind;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
@@ -91,6 +93,19 @@ final class CatalogTypes implements Types.Columns {
             known.put(column, typed);
         }
         return typed;
+    }
+
+    /** Whether one of the tables has a timestamp column that another program may still declare, and so read differently. */
+    boolean mayBeDeclaredLater(Names names) throws SQLException {
+        for (Syntax.Table table : names.tables()) {
+            for (TableColumn column : catalog.columns(table.name().text())) {
+                if (column.type().isTimestamp()
+                        && !TimeKind.ofLimit(column.declaration().limit()).isDeclared()) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /** Whether SQLite's own SQL uses the type for others too. */

@@ -123,7 +123,11 @@ public final class Compatibility {
                 // A lookup by a number is the same in any schema, and should cost a node nothing.
                 boolean assumes = !forForms.isEmpty()
                         || !typed.sql().text().equals(sql)
-                        || NameChecks.hasQuotedColumn(binding.get().tree());
+                        || NameChecks.hasQuotedColumn(binding.get().tree())
+                        || (!settings.dateTimes().hasOneZone()
+                                && binding.get()
+                                        .columns()
+                                        .mayBeDeclaredLater(binding.get().names()));
                 String assumed = ((assumes ? catalog.comment() : "") + " "
                                 + ZoneComment.of(
                                         binding.get(),
@@ -221,6 +225,9 @@ public final class Compatibility {
             throws SQLException {
         Optional<TemporaryCopy> copy = TemporaryCopy.of(sql);
         ParsedSql data = copy.map(TemporaryCopy::query).map(ParsedSql::of).orElse(sql);
+        if (copy.isPresent() && !dateTimes().hasOneZone()) {
+            copy.get().refuseTimestamps(cache.catalog(query));
+        }
         Optional<Catalogs> catalogs = Catalogs.readBy(data, variables.searchPath());
         String rows = catalogs.map(Catalogs::query).orElse(data.text());
         List<ParameterKind> givenKinds = kinds.with(Map.of());
@@ -419,7 +426,7 @@ public final class Compatibility {
             }
 
             @Override
-            public List<DeclaredType> types(String query) throws SQLException {
+            public List<DataType> types(String query) throws SQLException {
                 return new ResultTypes(query, ParameterTypes.NONE).forCopy(cache.catalog(session));
             }
         };

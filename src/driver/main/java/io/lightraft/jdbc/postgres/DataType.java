@@ -402,6 +402,12 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
         return kind == old.kind && isAlike && collation.isEmpty() && (isUnlimited || isLonger);
     }
 
+    /** Whether it says what a timestamp column of an earlier release holds. */
+    boolean declares(DataType old) {
+        return is(Kind.TIMESTAMP)
+                && (old.isUndeclared() || (isInstant() && old.time().equals(TimeKind.EARLIER_INSTANT)));
+    }
+
     /** Returns the CHECK that keeps a column within this type, if it needs one. */
     Optional<String> check(String column) {
         return limit.map(accepted -> "CONSTRAINT " + quote(column + " fits " + accepted.name) + " CHECK ("

@@ -29,8 +29,8 @@ import java.util.UUID;
  */
 record ResultTypes(String sql, ParameterTypes parameters) implements TableKeys.Derivation<List<DeclaredType>> {
 
-    private interface Declaring {
-        DeclaredType of(Binding binding, Names.Column column) throws SQLException;
+    private interface Declaring<T> {
+        T of(Binding binding, Names.Column column) throws SQLException;
     }
 
     @Override
@@ -38,15 +38,13 @@ record ResultTypes(String sql, ParameterTypes parameters) implements TableKeys.D
         return ofColumns(catalog, ResultTypes::declared);
     }
 
-    /** Returns the types for a table that holds the result. As in PostgreSQL, they have no length or scale. */
-    List<DeclaredType> forCopy(TableColumn.Catalog catalog) throws SQLException {
+    /** Returns the types for a table that holds the result. */
+    List<DataType> forCopy(TableColumn.Catalog catalog) throws SQLException {
         return ofColumns(
-                catalog,
-                (binding, column) -> DeclaredType.of(
-                        binding.types().typed(column).type().size().name()));
+                catalog, (binding, column) -> binding.types().typed(column).type());
     }
 
-    private List<DeclaredType> ofColumns(TableColumn.Catalog catalog, Declaring declared) throws SQLException {
+    private <T> List<T> ofColumns(TableColumn.Catalog catalog, Declaring<T> declared) throws SQLException {
         ParsedSql query = ParsedSql.of(sql);
         Binding binding = query.firstWord().equals("EXPLAIN")
                 ? null
@@ -54,7 +52,7 @@ record ResultTypes(String sql, ParameterTypes parameters) implements TableKeys.D
         if (binding == null) {
             return List.of();
         }
-        List<DeclaredType> row = new ArrayList<>();
+        List<T> row = new ArrayList<>();
         for (Names.Column column : binding.names().columns(binding.tree().root())) {
             row.add(declared.of(binding, column));
         }

@@ -25,7 +25,7 @@ final class Statements {
         /** Returns it in SQLite's SQL. A view's query must compute a random value only once for each row. */
         String rewrite(String query, boolean isView) throws SQLException;
 
-        List<DeclaredType> types(String query) throws SQLException;
+        List<DataType> types(String query) throws SQLException;
 
         TableColumn.Catalog catalog() throws SQLException;
     }
@@ -135,7 +135,8 @@ final class Statements {
             tables.enums.create(
                     name.name(), tables.path.commentFor(name), words.group().words());
         } else if (words.sees("VIRTUAL TABLE") || (words.sees("TRIGGER") && !CreateTable.mentions(sql, "EXECUTE"))) {
-            String timed = Clocks.inTrigger(sql, queries.catalog(), tables.castsOfDefaults().times.zones());
+            String timed = Clocks.inTrigger(
+                    sql, queries.catalog(), tables.castsOfDefaults().times.zones());
             schema.runTyped(new TriggerDecimals(schema).round(timed)); // SQLite's own
         } else {
             throw unknown(words);
@@ -161,19 +162,22 @@ final class Statements {
     /** SQLite would erase the columns' types. A view shows those that aren't computed, with BLOB for mixed values. */
     private void createTableAs(Name table, Cursor words) throws SQLException {
         String written = words.ahead().rest();
-        List<DeclaredType> inferred = queries.types(written);
+        List<DataType> inferred = queries.types(written);
         schema.run("CREATE TEMP VIEW copied_rows AS " + query(words, /* isView= */ false));
         List<String> names = schema.columns("copied_rows");
         List<String> shown = schema.names("SELECT iif(type = 'BLOB', '', type) FROM pragma_table_info('copied_rows')");
         List<String> columns = new ArrayList<>();
         for (int i = 0; i < names.size(); i++) {
-            String type = inferred.size() == names.size() ? inferred.get(i).name() : "";
+            DataType selected = inferred.size() == names.size() ? inferred.get(i) : DataType.UNKNOWN;
+            String type = selected.size().name(); // as in PostgreSQL, without a length or scale
             // Of a UNION of integers and decimals, SQLite shows the first.
             boolean isInferred = !type.isEmpty()
                     && (DeclaredType.of(shown.get(i)).mayBeComputed()
                             || DataType.of(shown.get(i)).kind()
                                     != DataType.of(type).kind());
-            columns.add(quote(names.get(i)) + " " + (isInferred ? type : shown.get(i)));
+            Optional<String> kindOfTime = selected.isTemporal() ? selected.check(names.get(i)) : Optional.empty();
+            columns.add(quote(names.get(i)) + " " + (isInferred ? type : shown.get(i))
+                    + kindOfTime.map(check -> " " + check).orElse(""));
         }
         schema.run("DROP VIEW temp.copied_rows");
         schema.run("CREATE TABLE " + tables.head(table) + "(" + String.join(", ", columns) + ")");

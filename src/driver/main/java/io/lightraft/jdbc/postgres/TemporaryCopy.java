@@ -3,6 +3,7 @@ package io.lightraft.jdbc.postgres;
 import static io.lightraft.jdbc.text.SqlNames.quote;
 
 import io.lightraft.jdbc.text.ParsedSql;
+import io.lightraft.jdbc.text.TableColumn;
 import java.sql.SQLException;
 import java.util.Optional;
 
@@ -27,5 +28,15 @@ record TemporaryCopy(String head, String query) {
         return words.accept("AS") && !words.sees("(")
                 ? Optional.of(new TemporaryCopy(head, words.rest()))
                 : Optional.empty();
+    }
+
+    /** SQLite erases the types of such a table, so nothing would say what a timestamp holds. */
+    void refuseTimestamps(TableColumn.Catalog catalog) throws SQLException {
+        if (new ResultTypes(query, ParameterTypes.NONE)
+                .forCopy(catalog).stream().anyMatch(type -> type.isInstant() || type.isWallTime())) {
+            throw new Refusal(
+                    "CREATE TEMP TABLE … AS with a timestamp, outside the URL's zone",
+                    "Create the table with its columns, and fill it with INSERT … SELECT.");
+        }
     }
 }

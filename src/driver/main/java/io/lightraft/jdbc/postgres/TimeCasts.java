@@ -47,7 +47,21 @@ record TimeCasts(Zones zones) {
         int places = to.time().precision().orElse(TimeKind.MICROSECONDS);
         boolean losesPlaces =
                 !from.is(Kind.DATE) && places < from.time().precision().orElse(TimeKind.MICROSECONDS);
+        if (from.isInstant() && to.is(Kind.TIME) && to.time().holds() == TimeKind.Holds.INSTANT) {
+            return new Coercion.Computed(instant -> withOffset(instant, to));
+        }
         return losesPlaces ? converted.then(time -> rounded(time, to, places)) : converted;
+    }
+
+    /** Returns the {@code timetz} of an instant. */
+    private Fragment withOffset(Fragment instant, DataType to) throws SQLException {
+        Zone session = zones.session();
+        int places = to.time().precision().orElseThrow();
+        return Zones.let(instant, time -> {
+            Fragment local = zones.toLocal(time, session);
+            return "substr(" + (places < TimeKind.MICROSECONDS ? rounded(local, places) : local).sql() + ", 12) || "
+                    + zones.offset(time, session, Zone.Form.ISO).sql();
+        });
     }
 
     /** Fails unless it makes no difference whether an undeclared column holds instants or wall times. */

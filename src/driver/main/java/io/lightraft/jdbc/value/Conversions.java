@@ -73,8 +73,11 @@ public final class Conversions {
         TYPES.put(OffsetDateTime.class, (value, moments) -> moments.offsetDateTime(value));
         TYPES.put(OffsetTime.class, (value, moments) -> moments.offsetTime(value));
         TYPES.put(Calendar.class, (value, moments) -> {
-            ZonedDateTime zoned = zoned(value, moments);
-            return zoned == null ? null : GregorianCalendar.from(zoned);
+            Timestamp time = moments.timestamp(value, null);
+            ZoneId zone = moments.type().timeKind().isDeclared()
+                    ? ZoneId.systemDefault()
+                    : moments.dateTimes().zone();
+            return time == null ? null : GregorianCalendar.from(time.toInstant().atZone(zone));
         });
         TYPES.put(TimeKind.class, (value, moments) -> moments.type().timeKind());
         putParsed(Duration.class, Duration::parse);

@@ -127,7 +127,9 @@ public record TimeParameters(DateTimes dateTimes) {
         } else if (given instanceof LocalTime time) {
             return Optional.of(new Reading(time.atDate(LocalDate.EPOCH), null, /* hasDate= */ false));
         } else if (given instanceof OffsetTime time) {
-            return Optional.of(Reading.of(time.atDate(LocalDate.EPOCH), /* hasDate= */ false));
+            // PostgreSQL's driver rounds all other classes.
+            return Optional.of(
+                    Reading.of(time.truncatedTo(ChronoUnit.MICROS).atDate(LocalDate.EPOCH), /* hasDate= */ false));
         } else if (given instanceof LocalDate date) {
             return read(date.atStartOfDay());
         } else if (given instanceof LocalDateTime local) {

@@ -74,9 +74,12 @@ public record TimeResults(DateTimes dateTimes, DeclaredType type) {
     private OffsetDateTime shown(Object value) throws SQLException {
         DateTimes.DateTimeText text = DateTimes.parse(value);
         ZoneOffset offset = text.offset();
-        OffsetDateTime stored =
-                text.local().atZone(offset == null ? dateTimes.zone() : offset).toOffsetDateTime();
-        return text.hasDate() ? OffsetDateTime.ofInstant(stored.toInstant(), dateTimes.session()) : stored;
+        if (!text.hasDate()) { // current_time has no offset
+            return text.local()
+                    .atOffset(offset == null ? dateTimes.session().getRules().getOffset(Instant.now()) : offset);
+        }
+        return OffsetDateTime.ofInstant(
+                text.local().atZone(offset == null ? dateTimes.zone() : offset).toInstant(), dateTimes.session());
     }
 
     static boolean isInfinite(@Nullable Object value) {
