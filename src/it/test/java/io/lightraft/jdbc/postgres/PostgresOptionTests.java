@@ -226,7 +226,7 @@ class PostgresOptionTests {
     @CsvSource(delimiter = '|', textBlock = """
             ?::uuid::text = 'a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11' | A0EEBC999C0B4EF8BB6D6BB9BD380A11
             at + interval '1 hour' = ?::timestamp                  | 2026-03-01T11:00
-            at + interval '1 hour' = CAST(? AS timestamptz)        | 2026-03-01 12:00+01
+            at AT TIME ZONE 'UTC' = CAST(? AS timestamptz)         | 2026-03-01 11:00+01
             at::date < ?::timestamp AND due < at                   | 2026-3-1 0:01
             due < ?::timestamp                                     | 2026-03-01 00:01
             at < ?::timestamp                                      | infinity

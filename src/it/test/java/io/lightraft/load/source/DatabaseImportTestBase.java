@@ -267,9 +267,13 @@ abstract class DatabaseImportTestBase {
         assertThat(remarksOn("t.boss", report)).isEmpty();
     }
 
+    String instantInSeconds() {
+        return "timestamp(0) with time zone";
+    }
+
     @Test
     void currentTimeHasTheColumnsPrecisionAndAFixedZone() throws SQLException {
-        inSource("CREATE TABLE t(made timestamp(0) DEFAULT current_timestamp)");
+        inSource("CREATE TABLE t(made " + instantInSeconds() + " DEFAULT current_timestamp)");
 
         imported("--zone", "-03:30");
 
@@ -325,6 +329,7 @@ abstract class DatabaseImportTestBase {
     @Test
     void jpaApplicationGoesOnWithANewUrl() throws Exception {
         String zone = ZoneId.systemDefault().getId();
+        String url = node.url + "?compatibility=postgresql-15&zone=" + zone.replace("+", "%2B");
         Customer old;
         try (SessionFactory shop = Shop.open(sourceUrl, "create-only", Map.of())) {
             old = Shop.order(shop, "old@example.com", 60);
@@ -332,8 +337,7 @@ abstract class DatabaseImportTestBase {
 
         imported("--text", "customer.wei", "--zone", zone);
 
-        try (SessionFactory shop =
-                Shop.open(node.url + "?zone=" + zone.replace("+", "%2B"), "validate", settingsAfterImport())) {
+        try (SessionFactory shop = Shop.open(url, "validate", settingsAfterImport())) {
             Customer added = Shop.order(shop, "new@example.com", 60);
             assertThat(added.id).isEqualTo(old.id + 1);
             assertThat(rows("SELECT min(id) > " + old.latest.id + " FROM purchase WHERE customer_id = " + added.id))

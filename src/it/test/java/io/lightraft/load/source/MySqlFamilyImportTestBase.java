@@ -16,6 +16,11 @@ abstract class MySqlFamilyImportTestBase extends DatabaseImportTestBase {
         return Map.of("hibernate.type.preferred_array_jdbc_type", "JSON_ARRAY");
     }
 
+    @Override
+    String instantInSeconds() {
+        return "timestamp(0)";
+    }
+
     @Test
     void valuesAndDefaultsTakeTheDriversForms() throws SQLException {
         sourceUrl += "&forceConnectionTimeZoneToSession=false&sessionVariables=time_zone='-02:00'";

@@ -68,7 +68,7 @@ final class Shop {
         BigInteger points = new BigInteger("9007199254740993");
         UUID token = UUID.fromString("123e4567-e89b-12d3-a456-426614174000");
         byte[] digest = {0, -1, 92, 39};
-        LocalDate born = LocalDate.of(1815, 12, 10);
+        LocalDate born = LocalDate.of(1915, 12, 10);
         LocalTime wakes = LocalTime.of(6, 30);
         LocalDateTime visited = LocalDateTime.parse("2026-06-29T02:30:00.123456");
         Instant created = Instant.parse("2026-10-25T01:30:00.120Z");
