@@ -60,13 +60,13 @@ final class DecimalRules {
     /** The values that are stored in a column of more than 15 digits, with its type. */
     private final IdentityHashMap<Expression, DataType> stored = new IdentityHashMap<>();
 
-    /** For those that are sums, the condition that no term has lost a digit. */
-    private final IdentityHashMap<Expression, Fragment> lossless = new IdentityHashMap<>();
+    private final DigitChecks digits;
 
     DecimalRules(Expressions expressions) {
         this.expressions = expressions;
         types = expressions.types;
         out = expressions.out;
+        digits = new DigitChecks(types, out);
         for (Syntax node : expressions.tree.nodes()) {
             if (isSum(node) && isSum(((Binary) node).left())) {
                 continued.add(((Binary) node).left().span());
@@ -133,27 +133,26 @@ final class DecimalRules {
                 makeSumExact(operand);
             }
         }
-        if (!isSum(operation) || continued.contains(operation.span()) || !(rounds || stored.containsKey(operation))) {
+        if (!isSum(operation) && digits.isChecked(operation)) {
+            digits.addProductOrQuotient(operation);
+        }
+        if (!isSum(operation) || continued.contains(operation.span()) || !(rounds || digits.isChecked(operation))) {
             return;
         }
-        List<Fragment> terms = new ArrayList<>();
+        List<Expression> operands = new ArrayList<>();
         StringBuilder sum = new StringBuilder();
-        addTerms(operation, terms, sum);
-        List<String> holes =
-                IntStream.rangeClosed(1, terms.size()).mapToObj(i -> "$" + i).toList();
-        String sizes = holes.stream().map(hole -> "abs(" + hole + ")").collect(Collectors.joining(", "));
-        if (stored.containsKey(operation)) {
-            String places = placesBelow(sizes + ", abs(" + sum + ")");
-            lossless.put(
-                    operation,
-                    Fragment.fill(
-                            holes.stream()
-                                    .map(hole -> "abs(round(%1$s, %2$s) - %1$s) <= abs(%1$s) * 1e-15"
-                                            .formatted(hole, places))
-                                    .collect(Collectors.joining(" AND ", "(", ")")),
-                            terms));
+        addTerms(operation, operands, sum);
+        String sizes = IntStream.rangeClosed(1, operands.size())
+                .mapToObj(i -> "abs($" + i + ")")
+                .collect(Collectors.joining(", "));
+        if (digits.isChecked(operation)) {
+            digits.addSum(operation, operands, placesBelow(sizes + ", abs(" + sum + ")"));
         }
         if (rounds) {
+            List<Fragment> terms = new ArrayList<>();
+            for (Expression operand : operands) {
+                terms.add(out.fragment(operand));
+            }
             out.replace(
                     operation,
                     Fragment.fill(rounded(sum.toString(), sizes), terms).sql());
@@ -172,16 +171,16 @@ final class DecimalRules {
         makeSumExact(call.argument(0));
     }
 
-    private void addTerms(Binary operation, List<Fragment> terms, StringBuilder sum) throws SQLException {
+    private void addTerms(Binary operation, List<Expression> terms, StringBuilder sum) {
         Deque<Binary> chain = new ArrayDeque<>(List.of(operation));
         while (isSum(chain.getFirst().left())
                 && !out.hasLostChildren(chain.getFirst().left())) {
             chain.addFirst((Binary) chain.getFirst().left());
         }
-        terms.add(out.fragment(chain.getFirst().left()));
+        terms.add(chain.getFirst().left());
         sum.append("$1");
         for (Binary step : chain) {
-            terms.add(out.fragment(step.right()));
+            terms.add(step.right());
             sum.append(' ').append(step.operator()).append(" $").append(terms.size());
         }
     }
@@ -222,17 +221,14 @@ final class DecimalRules {
     boolean noteStored(Expression value, DataType column) throws SQLException {
         if (mayLoseDigits(types.typed(value), column) && mayChange(value)) {
             stored.put(value, column);
+            digits.noteStored(value);
         }
         return stored.containsKey(value);
     }
 
     /** Returns the SQL of a value for which {@link #noteStored} is true. */
     Fragment stored(Expression value, Fragment sql) throws SQLException {
-        return stored(
-                sql,
-                types.typed(value),
-                Objects.requireNonNull(stored.get(value)),
-                Optional.ofNullable(lossless.get(value)));
+        return stored(sql, types.typed(value), Objects.requireNonNull(stored.get(value)), digits.conditionOf(value));
     }
 
     /** Returns the conversion for a column of a query whose rows are stored. */
@@ -240,17 +236,14 @@ final class DecimalRules {
         return mayLoseDigits(value, column) ? sql -> stored(sql, value, column, Optional.empty()) : Conversion.NONE;
     }
 
-    /**
-     * Floating point doesn't tell whether a product or quotient has ended. One that fills its 15th digit is taken to go
-     * on.
-     */
+    /** @param lossless see {@link DigitChecks#conditionOf} */
     private static Fragment stored(Fragment value, Typed typed, DataType column, Optional<Fragment> lossless)
             throws SQLException {
         OptionalInt scale = IntStream.concat(
                         typed.places().stream().filter(places -> hasFewPlaces(typed)),
                         column.size().hasScale() ? IntStream.of(column.size().scale()) : IntStream.empty())
                 .min();
-        String isExact = lossless.isPresent() ? "$2" : "format('%.13e', $1) + 0 = format('%.14e', $1) + 0";
+        String isExact = lossless.isPresent() ? "$2" : DigitChecks.ENDS_EARLY;
         String beyondScale = "CASE WHEN typeof($1) <> 'real' THEN $1 WHEN " + isExact + " THEN "
                 + DecimalSql.significant("$1") + " ELSE " + TOO_LONG + " END";
         return Fragment.fill(
