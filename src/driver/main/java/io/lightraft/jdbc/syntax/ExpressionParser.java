@@ -394,11 +394,17 @@ final class ExpressionParser {
         return sql.substring(start, in.since(start).end());
     }
 
+    /** H2 has MAX, and a unit after a length. */
     private void skipSize() throws SQLException {
         if (in.accept("(")) {
-            while (!in.accept(")")) {
-                in.next();
-            }
+            do {
+                in.acceptAny("+", "-");
+                if (!in.accept("MAX") && in.next().kind() != Kind.NUMBER) {
+                    throw new TokenReader.Mismatch();
+                }
+                in.acceptAny("CHAR", "BYTE");
+            } while (in.accept(","));
+            in.expect(")");
         }
     }
 

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -130,6 +131,73 @@ class ExpressionsAsOnPostgresTests {
             }
         }
         softly.assertAll();
+    }
+
+    @Test
+    void aDamagedStatementFailsOrGivesPostgresAnswer() throws SQLException {
+        List<String> wrong = new ArrayList<>();
+        try (OneNode node = OneNode.shared();
+                Connection postgres = DriverManager.getConnection(server.newDatabase());
+                Connection lightraft = node.connect(OPTION)) {
+            for (long seed : Seeds.upTo(20)) {
+                NestedStatements statements = new NestedStatements(seed, /* hasFurtherForms= */ false);
+                createTables(statements, postgres, lightraft);
+                for (int i = 0; i < 2 * STATEMENTS; i++) {
+                    Generated statement = statements.nextDamaged();
+                    Reader reader = asFirstTyped();
+                    Answer expected = answer(postgres, statement, reader);
+                    if (answer(lightraft, statement, reader) instanceof Rows actual && !actual.equals(expected)) {
+                        wrong.add("%n-Dseeds=%d: %s: %s".formatted(seed, statement, expected));
+                    }
+                }
+            }
+        }
+        assertThat(wrong).isEmpty();
+    }
+
+    /** A result with 15 digits may be refused too, because a product of its operands could have had more. */
+    @Test
+    void aDecimalIsStoredExactlyOrRefused() throws SQLException {
+        try (OneNode node = OneNode.shared();
+                Connection postgres = DriverManager.getConnection(server.newDatabase());
+                Connection lightraft = node.connect(OPTION)) {
+            for (Connection connection : List.of(postgres, lightraft)) {
+                try (Statement statement = connection.createStatement()) {
+                    statement.execute(
+                            "CREATE TABLE a(x numeric, y numeric, z numeric); INSERT INTO a VALUES (0, 0, 0)");
+                }
+                connection.setAutoCommit(false);
+            }
+            for (long seed : Seeds.upTo(20)) {
+                Random random = new Random(seed);
+                int stored = 0;
+                for (int i = 0; i < STATEMENTS; i++) {
+                    String form = List.of("x / y", "x * y", "x + y", "(x - z) / y", "x / y * z", "x * y + z")
+                            .get(i % 6);
+                    Generated statement = given(
+                            "UPDATE a SET x = ?, y = ?, z = ?; UPDATE a SET x = " + form,
+                            decimal(random),
+                            decimal(random),
+                            decimal(random));
+                    Answer actual = answer(lightraft, statement, Reader.WITH_CLASSES);
+                    if (actual instanceof Failure failure) {
+                        assertThat(failure.state())
+                                .as("-Dseeds=%d: %s", seed, statement)
+                                .isEqualTo("22003");
+                    } else {
+                        stored++;
+                        assertThat(actual)
+                                .as("-Dseeds=%d: %s", seed, statement)
+                                .isEqualTo(answer(postgres, statement, Reader.WITH_CLASSES));
+                    }
+                }
+                assertThat(stored).as("-Dseeds=%d: stored results", seed).isGreaterThan(STATEMENTS / 5);
+            }
+        }
+    }
+
+    private static BigDecimal decimal(Random random) {
+        return BigDecimal.valueOf(1 + random.nextLong((long) Math.pow(10, 1 + random.nextInt(9))), random.nextInt(7));
     }
 
     @ParameterizedTest

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -21,6 +22,9 @@ public final class NestedStatements {
 
     private static final String TYPES = "IMDTSB";
     private static final List<String> NAMES = List.of("n", "price", "due", "at", "name", "paid");
+    /** Leaves out the type before a text. Without it, the driver goes by the text's use where PostgreSQL refuses. */
+    private static final Pattern TOKEN = Pattern.compile("\\b[a-z_]+\\b(?! ')|[(),]");
+
     private static final Pattern HOLE = Pattern.compile("\\{(.)}");
 
     /** For each type, the forms of its expressions. A letter in braces is an operand, with X for one of the same type. */
@@ -202,6 +206,16 @@ public final class NestedStatements {
             default -> "SELECT " + value + " FROM a x";
         };
         return new Generated(sql, List.of());
+    }
+
+    /** Returns a right statement in which one name has been misspelt or quoted, or one token has been dropped or doubled. */
+    Generated nextDamaged() {
+        Generated right = next();
+        MatchResult token = oneOf(TOKEN.matcher(right.sql()).results().toList());
+        String damaged = oneOf(
+                List.of(token.group() + "q", '"' + token.group() + "q\"", "", token.group() + " " + token.group()));
+        return new Generated(
+                right.sql().substring(0, token.start()) + damaged + right.sql().substring(token.end()), right.values());
     }
 
     private String chain(int type, int depth) {
