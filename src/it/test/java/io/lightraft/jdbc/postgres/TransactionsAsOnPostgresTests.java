@@ -109,7 +109,7 @@ class TransactionsAsOnPostgresTests {
             boolean isAborted = false;
             for (int i = 0; i < STEPS; i++) {
                 String drawn = text(random);
-                // An error makes PostgreSQL forget READ ONLY, which its manual says a chain keeps.
+                // See aChainKeepsItsModesAfterAnErrorWherePostgresForgetsThem.
                 String sql = isAborted && drawn.equals("ROLLBACK AND CHAIN") ? "ROLLBACK" : drawn;
                 long values = random.nextLong();
                 log.append('\n').append(sql);
@@ -129,6 +129,25 @@ class TransactionsAsOnPostgresTests {
                     assertThat(rows(besideLightraft)).as("%s", log).isEqualTo(rows(besidePostgres));
                 }
             }
+        }
+    }
+
+    /** PostgreSQL's manual says that a chain keeps them, and it does if the error came after a savepoint. */
+    @Test
+    void aChainKeepsItsModesAfterAnErrorWherePostgresForgetsThem() throws SQLException {
+        try (OneNode node = OneNode.shared();
+                Connection postgres = DriverManager.getConnection(server.newDatabase());
+                Connection lightraft = node.connect("?compatibility=postgresql-15")) {
+            for (Connection connection : List.of(postgres, lightraft)) {
+                run(connection, "CREATE TABLE t(id int)", 0);
+                run(connection, "BEGIN READ ONLY", 0);
+                assertThatThrownBy(() -> run(connection, "SELECT 1 / 0", 0)).isInstanceOf(SQLException.class);
+                run(connection, "ROLLBACK AND CHAIN", 0);
+            }
+            Step write = own -> run(own, "INSERT INTO t VALUES (1)", 0);
+
+            assertThat(outcome(postgres, write)).isEqualTo("done");
+            assertThat(outcome(lightraft, write)).isEqualTo("failed");
         }
     }
 
