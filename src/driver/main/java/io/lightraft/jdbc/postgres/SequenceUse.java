@@ -37,6 +37,8 @@ final class SequenceUse {
     /** Whether the last call ran within its transaction, whose rollback undoes it. */
     private volatile boolean isLastCallUncommitted;
 
+    private volatile boolean hasChangedSchema;
+
     final UncommittedKeys keys = new UncommittedKeys();
 
     void inserted(String table, OptionalLong rowid) {
@@ -49,6 +51,7 @@ final class SequenceUse {
 
     /** Any sequence may have been restarted or replaced. */
     void schemaChanged() {
+        hasChangedSchema = true;
         lastCalls.clear();
         lastInserts.clear();
         keys.forget();
@@ -93,7 +96,7 @@ final class SequenceUse {
         return run;
     }
 
-    /** Returns what the connection's latest call or INSERT has drawn, if that is known. */
+    /** Returns what the connection's latest call or INSERT has drawn. Empty if that was a schema change. */
     private OptionalLong ownValue(String name, List<Use> uses, Schema schema) throws SQLException {
         Event latest = lastCalls.getOrDefault(SqlNames.upper(name), Event.NONE);
         Optional<Use> filled = Optional.empty();
@@ -104,13 +107,27 @@ final class SequenceUse {
                 filled = Optional.of(use).filter(column -> !column.isAutoincrement());
             }
         }
-        if (filled.isEmpty() || latest.number.isEmpty()) {
-            return latest.number;
+        if (latest.equals(Event.NONE) && hasChangedSchema) { // that may have drawn, as a new column does
+            return OptionalLong.empty();
         }
-        // The program may have given the column a value of its own.
+        OptionalLong own = filled.isEmpty() || latest.number.isEmpty()
+                ? latest.number
+                : filledValue(name, filled.get(), latest.number.getAsLong(), schema);
+        if (own.isEmpty()) { // the sequence's last value may be another connection's
+            new Sequences(schema).require(name);
+            throw new SQLException(
+                    "currval of the sequence " + name + " is not known in this session. Call nextval first, or write"
+                            + " RETURNING after an upsert.",
+                    "55000");
+        }
+        return own;
+    }
+
+    /** The program may have given the column a value of its own. */
+    private static OptionalLong filledValue(String name, Use filled, long rowid, Schema schema) throws SQLException {
         String query = "SELECT %s FROM %s WHERE rowid = ? AND %1$s < (SELECT next_val FROM %s)"
-                .formatted(quote(filled.get().column()), quote(filled.get().table()), quote(name));
-        return number(schema.rows(query, latest.number.getAsLong()));
+                .formatted(quote(filled.column()), quote(filled.table()), quote(name));
+        return number(schema.rows(query, rowid));
     }
 
     /** Empty if the value must be drawn within the transaction, which then also reports any error. */

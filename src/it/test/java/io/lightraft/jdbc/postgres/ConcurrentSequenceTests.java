@@ -360,11 +360,15 @@ class ConcurrentSequenceTests {
     }
 
     @Test
-    void currvalIsNoOlderThanAnUpsert() {
+    void currvalIsNeverTheValueOfAnotherConnection() {
         value(first, "nextval('parent_id_seq')");
         on(first).update("INSERT INTO parent(name) VALUES('x') ON CONFLICT(id) DO UPDATE SET name = 'y'");
 
-        assertThat(value(first, "currval('parent_id_seq')")).isEqualTo(2);
+        for (Connection connection : List.of(first, second)) {
+            assertThatThrownBy(() -> value(connection, "currval('parent_id_seq')"))
+                    .cause()
+                    .hasMessageContaining("not known in this session");
+        }
     }
 
     @Test
