@@ -130,6 +130,8 @@ final class AlterTable {
             if (!ifExists || edit().table.findColumn(column).isPresent()) {
                 dropColumn(column, cascades);
             }
+        } else if (action.sees("ALTER CONSTRAINT")) {
+            throw action.refusal("Drop the constraint, and add it again.");
         } else if (action.accept("ALTER COLUMN", "ALTER")) {
             alterColumn(action.word(), action);
         } else if (action.accept("RENAME")) {

@@ -6,6 +6,7 @@ import io.lightraft.jdbc.syntax.Expression;
 import io.lightraft.jdbc.syntax.Expression.Call;
 import io.lightraft.jdbc.syntax.Expression.Literal;
 import io.lightraft.jdbc.syntax.Expression.Star;
+import io.lightraft.jdbc.syntax.Name;
 import io.lightraft.jdbc.syntax.Names;
 import io.lightraft.jdbc.syntax.Span;
 import io.lightraft.jdbc.syntax.Syntax;
@@ -17,7 +18,9 @@ import io.lightraft.jdbc.syntax.Syntax.Query;
 import io.lightraft.jdbc.syntax.Syntax.Select;
 import io.lightraft.jdbc.syntax.SyntaxTree;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Refuses the clauses that both databases read, and to which SQLite gives another meaning. */
 final class ClauseChecks {
@@ -55,6 +58,8 @@ final class ClauseChecks {
                 refuseStarOfJsonEach(select);
             } else if (node instanceof Query query) {
                 refuseArrayByPosition(query);
+            } else if (node instanceof From from) {
+                requireSharedTypes(from);
             }
         }
     }
@@ -99,6 +104,34 @@ final class ClauseChecks {
                         || source.alias()
                                 .filter(alias -> alias.is(star.table()))
                                 .isPresent());
+    }
+
+    /** USING and NATURAL have no place for a cast, so SQLite would compare a date and a timestamp as texts. */
+    private void requireSharedTypes(From from) throws SQLException {
+        if (from.joins().stream().allMatch(join -> join.using().isEmpty() && !join.isNatural())) {
+            return;
+        }
+        Map<String, Names.Column> earlier = new HashMap<>();
+        for (Join join : from.joins()) {
+            if (join.words().contains(",")) {
+                earlier.clear();
+            }
+            for (Names.Column column : names.columns(join.source())) {
+                Names.Column other = earlier.putIfAbsent(Name.key(column.name()), column);
+                boolean isShared = join.isNatural() || join.using().stream().anyMatch(name -> name.is(column.name()));
+                if (other != null && isShared && !areAlike(types.typed(other), types.typed(column))) {
+                    throw new Refusal(
+                            "Joining two types by the name " + column.name(), "Write ON, with a cast if it needs one.");
+                }
+            }
+        }
+    }
+
+    private static boolean areAlike(Typed one, Typed other) {
+        return !one.isCertain()
+                || !other.isCertain()
+                || one.type().kind() == other.type().kind()
+                || (one.type().isNumber() && other.type().isNumber());
     }
 
     private void refuseArrayByPosition(Query query) throws SQLException {

@@ -56,11 +56,13 @@ class RefusalsTests {
             SELECT max(tags) FROM t => have no order
             SELECT '{1 day}'::interval[] => Keep the seconds
             SELECT e.* FROM t, json_each(doc) e => List its columns
+            SELECT 1 FROM (SELECT current_date AS at) a JOIN (SELECT localtimestamp AS at) b USING (at) => Write ON
             SELECT tags[1] FROM t => tags ->> 0
             SELECT id FROM t WHERE => syntax error at end of input
             SELECT (t).name FROM t => syntax error at or near "."
             CREATE TABLE u(n int CHECK (n # 2 > 0)) => syntax error in
             CREATE SCHEMA s CREATE TABLE u(n int) => a statement of its own
+            ALTER TABLE t ALTER CONSTRAINT t_pkey DEFERRABLE => add it again
             SELECT xmax FROM t => There are no system columns
             SELECT current_user => Pass the value as a parameter
             UPDATE v SET name = 'b' => Write to its table
