@@ -21,15 +21,20 @@ import org.hibernate.Session;
 import org.hibernate.SessionFactory;
 import org.hibernate.cfg.Configuration;
 import org.hibernate.query.Query;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the same HQL on H2 and on Lightraft. In a query, {@code «a|b»} stands for one query with each choice. */
 @Tag("thorough")
 @Isolated("changes the default time zone")
+@ParameterizedClass
+@ValueSource(strings = {"", "?compatibility=postgresql-15"})
 class SameAsH2Tests {
 
     private static final Pattern CHOICE = Pattern.compile("«([^«»]*)»");
@@ -52,11 +57,16 @@ class SameAsH2Tests {
     private static SessionFactory lightraft;
     private static SessionFactory h2;
 
-    @BeforeAll
-    static void start() throws Exception {
+    @Parameter
+    String properties;
+
+    @BeforeParameterizedClassInvocation
+    static void start(String properties) throws Exception {
         node = OneNode.shared();
         TimeZone.setDefault(TimeZone.getTimeZone("Asia/Kolkata"));
-        lightraft = open(new Configuration().setProperty("hibernate.type.java_time_use_direct_jdbc", "true"), node.url);
+        lightraft = open(
+                new Configuration().setProperty("hibernate.type.java_time_use_direct_jdbc", "true"),
+                node.url + properties);
         h2 = open(new Configuration(), "jdbc:h2:mem:company;TIME ZONE=Asia/Kolkata");
     }
 
@@ -71,7 +81,7 @@ class SameAsH2Tests {
         return db;
     }
 
-    @AfterAll
+    @AfterParameterizedClassInvocation(injectArguments = false)
     static void stop() {
         TimeZone.setDefault(ORIGINAL_ZONE);
         DateTimeUtils.resetCalendar(); // H2 has cached the other zone
@@ -160,7 +170,8 @@ class SameAsH2Tests {
                 «p.n|p.pay|p.ratio» «+|-|*|/» «4|0.5|:count|p.id»
                 p.pay «+|*» :money
                 «mod(p.n, 4)|p.n % 4|power(p.n, 2)|sqrt(p.id)|exp(p.ratio)|ln(p.id)|log10(p.id)|log(2, p.id)|pi»
-                «abs|sign|floor|ceiling|round|trunc»(«p.pay|p.ratio|p.n»)
+                «abs|sign|floor|ceiling|trunc»(«p.pay|p.ratio|p.n»)
+                round(«p.pay|p.ratio + 0.1|p.n»)
                 «round|trunc»(p.pay, «1|-1»)
                 «least|greatest»(p.id, 3, :count)
                 «bitand|bitor|bitxor»(p.id, 6)
@@ -227,10 +238,10 @@ class SameAsH2Tests {
                 select p.team.id from Person p group by p.team.id having sum(p.pay) > :money order by 1
                 select p.team.id from Person p group by p.team.id having count(*) >= all (select count(*) from Person q group by q.team.id) order by 1
                 select s.total from (select sum(p.pay) as total from Person p group by p.id) s where s.total = :money
-                select p.id from Person p order by p.n «asc|desc» «|nulls first|nulls last»
+                select p.id from Person p order by p.n «asc|desc» «nulls first|nulls last»
                 select p.id from Person p order by p.id «limit 2|offset 5|limit 2 offset 1»
-                select p.active from Person p order by p.active fetch first 2 rows with ties
-                select t.id, p.id from Team t «|left|right» join t.members p order by 1, 2
+                select p.active from Person p order by p.active nulls first fetch first 2 rows with ties
+                select t.id, p.id from Team t «|left|right» join t.members p order by 1 nulls first, 2 nulls first
                 select t.id, size(t.members), (select max(p.n) from t.members p) from Team t order by 1
                 select p.id, treat(p as Manager).bonus from Person p where type(p) = Manager order by 1
                 select p.id, «row_number()|rank()|sum(p.pay)|lag(p.t)» over (partition by p.team.id order by p.id) from Person p order by 1
@@ -239,6 +250,16 @@ class SameAsH2Tests {
                 select u.id from (select p.id as id from Person p except (select t.id as id from Team t union select m.id as id from Manager m)) u order by 1
                 with r as (select 1 as k union all select r.k + 1 as k from r r where r.k < 4) select r.k from r r order by 1
                 """);
+    }
+
+    @Test
+    void nullSortsAndAFloatRoundsAsOnH2OrOnPostgres() {
+        boolean isPostgres = !properties.isEmpty();
+
+        assertThat(answer(lightraft, "select p.id from Person p order by p.n limit 1"))
+                .isEqualTo(isPostgres ? "[1]" : "[7]");
+        assertThat(answer(lightraft, "select round(p.ratio) from Person p where p.ratio = 0.5"))
+                .isEqualTo(isPostgres ? "[0]" : "[1]");
     }
 
     @Test
