@@ -274,7 +274,10 @@ final class Casts {
     }
 
     private static String toNumber(Value value, DataType to) throws SQLException {
-        if (to.is(Kind.INTEGER)) {
+        if (value.type().isSingle() && to.is(Kind.DECIMAL)) { // PostgreSQL keeps the six digits that are certain
+            Fragment digits = value.fragment().in("CASE WHEN $1 NOT NULL THEN format('%.6g', $1) + 0 END");
+            return toNumber(new Value(digits, DataType.NUMERIC), to);
+        } else if (to.is(Kind.INTEGER)) {
             return "CAST(" + rounded(value) + " AS INTEGER)";
         } else if (to.size().hasScale() && to.size().precision() <= Decimals.DIGITS && isLongAndExact(value)) {
             return roundedOnce(value, to.size().scale());
