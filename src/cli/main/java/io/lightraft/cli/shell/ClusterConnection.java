@@ -4,6 +4,7 @@ import io.lightraft.cli.remote.NodeClient;
 import io.lightraft.cli.remote.NodeFinder;
 import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.hrana.Deadline;
+import io.lightraft.server.shell.ShellOutput;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.Settings.Setting;
 import java.io.IOException;
@@ -119,6 +120,16 @@ final class ClusterConnection {
         boolean moved = finder.failOver(this::isCancelled);
         if (moved) {
             learnMembers();
+        }
+        return moved;
+    }
+
+    /** Like {@link #move()}, and tells the user. */
+    boolean move(ShellOutput out) throws IOException {
+        String before = address();
+        boolean moved = move();
+        if (moved) {
+            out.notice("Node " + before + " is unavailable. Connected to " + address() + ".\n");
         }
         return moved;
     }

@@ -266,7 +266,7 @@ final class RemoteBackend implements ShellBackend {
         }
         Risk risk = risk(batch.element().parsed);
         boolean sent = failure.kind() == RequestFailure.Kind.LOST;
-        boolean moved = !cancelled && move();
+        boolean moved = !cancelled && connection.move(out);
         boolean mayReachNode = sent || moved;
         boolean mayResend = mayReachNode && !cancelled && !printing && !inTransaction;
         Result result = sent ? Result.BROKEN : Result.NOT_SENT;
@@ -335,16 +335,7 @@ final class RemoteBackend implements ShellBackend {
             return false;
         }
         session.end();
-        return move();
-    }
-
-    private boolean move() throws IOException {
-        String before = connection.address();
-        if (!connection.move()) {
-            return false;
-        }
-        out.notice("Node " + before + " is unavailable. Connected to " + connection.address() + ".\n");
-        return true;
+        return connection.move(out);
     }
 
     @Override
@@ -372,7 +363,7 @@ final class RemoteBackend implements ShellBackend {
     void leaveUnreachableNode() throws IOException {
         if (connection.node().state() == NodeClient.State.UNREACHABLE) {
             session.end();
-            move();
+            connection.move(out);
         }
     }
 }

@@ -9,6 +9,7 @@ import io.lightraft.jdbc.hrana.NodeException;
 import io.lightraft.jdbc.hrana.ReplyReader;
 import io.lightraft.jdbc.hrana.SingleNodeStream;
 import io.lightraft.jdbc.hrana.Step;
+import io.lightraft.server.shell.ShellOutput;
 import io.lightraft.sql.api.ReadOptions;
 import java.io.IOException;
 import java.util.List;
@@ -20,11 +21,11 @@ import org.jspecify.annotations.Nullable;
 final class ShellStream implements HranaStream {
 
     /** Provides the streams of one shell. */
-    record Cluster(ClusterConnection connection, Supplier<ReadOptions> options) implements LocalNode {
+    record Cluster(ClusterConnection connection, Supplier<ReadOptions> options, ShellOutput out) implements LocalNode {
 
         @Override
         public HranaStream newStream(String level, String application) {
-            return new ShellStream(connection, options);
+            return new ShellStream(connection, options, out);
         }
 
         @Override
@@ -35,10 +36,12 @@ final class ShellStream implements HranaStream {
 
     private final ClusterConnection connection;
     private final Supplier<ReadOptions> options;
+    private final ShellOutput out;
     private NodeClient node;
     private SingleNodeStream stream;
 
-    private ShellStream(ClusterConnection connection, Supplier<ReadOptions> options) {
+    private ShellStream(ClusterConnection connection, Supplier<ReadOptions> options, ShellOutput out) {
+        this.out = out;
         this.connection = connection;
         this.options = options;
         node = connection.node();
@@ -51,7 +54,7 @@ final class ShellStream implements HranaStream {
         try {
             connectToCurrentNode(continuesTransaction, call);
         } catch (NodeException e) {
-            if (continuesTransaction || call.isCancelled() || !connection.move()) {
+            if (continuesTransaction || call.isCancelled() || !connection.move(out)) {
                 throw e;
             }
             connectToCurrentNode(false, call);
@@ -96,7 +99,11 @@ final class ShellStream implements HranaStream {
     @Override
     public void failOver() {
         stream.close();
-        connection.move();
+        try {
+            connection.move(out);
+        } catch (IOException e) {
+            // Only the notice is lost. The statement's own output will fail too.
+        }
     }
 
     @Override

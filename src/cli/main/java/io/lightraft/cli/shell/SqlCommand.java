@@ -103,7 +103,7 @@ public final class SqlCommand extends RemoteCommand {
         ShellSettings settings = new ShellSettings(ReadOptions.DEFAULT.timeout());
         RemoteSession session = new RemoteSession(connection, settings::readOptions, logIn(connection));
         connection.learnMembers();
-        DriverSql driver = new DriverSql(new ShellStream.Cluster(connection, settings::readOptions), Map.of());
+        DriverSql driver = new DriverSql(new ShellStream.Cluster(connection, settings::readOptions, output), Map.of());
         Thread hook = rollBackOnShutdown(connection, session, driver);
         try {
             ClientShell client = new ClientShell(connection, session, driver, settings, output, errors);

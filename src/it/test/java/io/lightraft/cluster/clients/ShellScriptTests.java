@@ -282,6 +282,37 @@ class ShellScriptTests {
 
     @Test
     @Tag("thorough")
+    void continuesOnAnotherNodeInPostgresqlsSqlToo() throws IOException {
+        int follower = (cluster.awaitLeader() + 1) % 3;
+        try {
+            Run run = script(url(follower), List.of(() -> """
+                    .bail auto
+                    .dialect postgresql-15
+                    SET TIME ZONE 'Asia/Tokyo';
+                    BEGIN;
+                    INSERT INTO t(a) VALUES('lost');
+                    """, () -> {
+                cluster.stop(follower);
+                return """
+                        INSERT INTO t(a) VALUES('rest');
+                        .continue
+                        INSERT INTO t(a) VALUES('rest');
+                        COMMIT;
+                        .continue
+                        SHOW TIME ZONE;
+                        INSERT INTO t(a) VALUES($$after$$);
+                        """;
+            }));
+            assertThat(run.errors).contains("SQLState 40001", "Connected to");
+            assertThat(run.out).isEqualTo("Asia/Tokyo\n");
+            assertThat(rows()).containsExactly("after");
+        } finally {
+            cluster.start(follower);
+        }
+    }
+
+    @Test
+    @Tag("thorough")
     void continuesOnAnotherNodeWithoutTheRestOfALostTransaction() throws IOException {
         int follower = (cluster.awaitLeader() + 1) % 3;
         try {

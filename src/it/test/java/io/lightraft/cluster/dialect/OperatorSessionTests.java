@@ -144,6 +144,17 @@ class OperatorSessionTests {
     }
 
     @Test
+    void importFollowsThePragmasOfTheSession(@TempDir Path files) throws IOException, SQLException {
+        migrate(node);
+        String command = ".import " + Files.writeString(files.resolve("items.csv"), "id,price\n2,1.5\n") + " item";
+
+        assertThat(Shell.run(node.httpPort, List.of("PRAGMA query_only = ON", command)))
+                .contains("query_only");
+        assertThat(Shell.run(node.httpPort, List.of(command, "SELECT price FROM item")))
+                .contains("1.50");
+    }
+
+    @Test
     void operatorWaitsForTheApplicationsRowLock() throws IOException, SQLException {
         migrate(node);
         try (Connection application = node.connect(OPTION);
@@ -286,6 +297,43 @@ class OperatorSessionTests {
             assertThat(admin.ask("SELECT nextval('number') || '!', (SELECT count(*) FROM item)"))
                     .containsPattern("2! +\\| 1 ");
         }
+    }
+
+    @Test
+    @Tag("thorough")
+    void withoutAQuorumWritesFailAndLevelNoneStillReads(@TempDir Path directory) throws IOException {
+        try (LocalCluster cluster = new LocalCluster(directory, 500)) {
+            cluster.startAll();
+            int leader = cluster.awaitLeader();
+            try (ConsoleTab tab = new ConsoleTab(cluster.http(leader))) {
+                tab.run("?dialect=postgresql-15", "CREATE TABLE t(price numeric(5, 2))");
+                tab.run("INSERT INTO t VALUES (1.5)");
+            }
+            cluster.stop((leader + 1) % 3);
+            cluster.stop((leader + 2) % 3);
+            LocalCluster.soon().until(() -> cluster.http(leader).get("/readyz").status() != 200);
+
+            try (NcClient nc = cluster.nc(leader)) {
+                assertThat(nc.ask("DELETE FROM t")).contains("Nothing was done", ".continue");
+                nc.ask(".consistency none");
+                assertThat(nc.ask("SELECT price FROM t")).contains("1.50");
+            }
+            assertThat(Shell.run(cluster.files.http(leader), List.of(".consistency none", "SELECT price FROM t")))
+                    .contains("1.50");
+        }
+    }
+
+    @Test
+    @Tag("thorough")
+    void clientThatHangsUpCancelsItsStatement() throws IOException, SQLException {
+        migrate(node);
+        try (NcClient nc = new NcClient(node.ncPort)) {
+            nc.ask("BEGIN");
+            nc.ask("UPDATE item SET price = 1");
+            nc.type("SELECT count(*) FROM (" + ENDLESS + ") endless");
+        }
+
+        assertThat(pipe("UPDATE item SET price = price * 2 RETURNING price;")).contains("-39.80");
     }
 
     @Test

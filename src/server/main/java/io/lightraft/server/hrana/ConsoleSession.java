@@ -50,9 +50,11 @@ final class ConsoleSession {
 
     /** Finds out in which dialect a statement will run, and returns whether it only reads. */
     boolean prepare(Statement statement) {
-        boolean onlyReads = PostgresText.outline(statement.sql()).onlyReads();
-        dialect.beforeStatement(onlyReads);
-        return isPostgresql() ? onlyReads : ClientStream.single(statement.sql()).onlyReads();
+        String sql = statement.sql();
+        if (!dialect.isSettled()) {
+            dialect.beforeStatement(PostgresText.outline(sql).onlyReads());
+        }
+        return (isPostgresql() ? PostgresText.outline(sql) : ClientStream.single(sql)).onlyReads();
     }
 
     /** Runs a statement after {@link #prepare}. The sink gets it as step 0. */

@@ -4,7 +4,6 @@ import io.lightraft.server.dialect.DriverFailure;
 import io.lightraft.server.dialect.DriverSql;
 import io.lightraft.server.dialect.SessionDialect;
 import io.lightraft.sql.command.Settings.Setting;
-import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.schema.SqlDialect;
 import io.lightraft.sql.text.SqlText;
 import java.io.IOException;
@@ -24,9 +23,6 @@ final class DialectCommands {
 
     /** What follows {@code PRAGMA foreign_keys=OFF} in a dump, and in a script of {@code lightraft undo}. */
     private static final Pattern BEGIN_OF_DUMP = Pattern.compile("(?i)BEGIN\\s+(TRANSACTION|IMMEDIATE)\\s*");
-
-    private static final Statement KEYS_OFF = Statement.of("PRAGMA foreign_keys = OFF");
-    private static final Statement KEYS_ON = Statement.of("PRAGMA foreign_keys = ON");
 
     /** How far a dump in SQLite's SQL has come, in a session that otherwise has PostgreSQL's. */
     private enum Dump {
@@ -104,7 +100,7 @@ final class DialectCommands {
     }
 
     /** Changes to SQLite's SQL if this statement shows that a dump has begun. */
-    void beforeStatement(String sql, int line) throws IOException {
+    void beforeStatement(String sql) throws IOException {
         if (dump != Dump.AFTER_PRAGMA) {
             return;
         }
@@ -112,22 +108,24 @@ final class DialectCommands {
         if (BEGIN_OF_DUMP.matcher(sql).matches()) {
             dump = Dump.RUNNING;
             dialect.choose(SqlDialect.SQLITE);
-            backend.query(KEYS_OFF, new ResultPrinter(out, line)::failed);
             out.confirm("This looks like a dump, so the transaction runs in SQLite's SQL.\n");
         }
     }
 
-    /** Notes the first statement of a dump, and returns to PostgreSQL's SQL after its last. */
+    /**
+     * Notes the first statement of a dump, and returns to PostgreSQL's SQL after its last. A PRAGMA also goes to SQLite's
+     * session, which dumps and {@code .import} use.
+     */
     void afterStatement(TypedStatement typed) throws IOException {
         SqlText text = typed.parsed().text();
         if (backend.isInTransaction()) {
             return;
         }
-        if (backend.isPostgresql() && text.setting() == Setting.FOREIGN_KEYS && !text.on()) {
-            dump = Dump.AFTER_PRAGMA;
+        if (backend.isPostgresql() && text.kind() == SqlText.Kind.SETTING) {
+            backend.query(typed.given(), new ResultPrinter(out, typed.line())::failed);
+            dump = text.setting() == Setting.FOREIGN_KEYS && !text.on() ? Dump.AFTER_PRAGMA : Dump.NONE;
         } else if (dump == Dump.RUNNING && text.control().ends()) {
             dump = Dump.NONE;
-            backend.query(KEYS_ON, new ResultPrinter(out, typed.line())::failed);
             dialect.choose(SqlDialect.POSTGRESQL);
         }
     }

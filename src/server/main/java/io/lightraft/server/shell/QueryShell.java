@@ -128,7 +128,7 @@ public final class QueryShell implements StatementReader.Receiver {
         if (!backend.dialect().isSettled() && !findDialect(sql, line)) {
             return;
         }
-        dialects.beforeStatement(sql, line);
+        dialects.beforeStatement(sql);
         Statement given = parameters.bind(Statement.of(sql));
         TypedStatement typed =
                 backend.isPostgresql() ? TypedStatement.ofPostgresql(given, line) : TypedStatement.of(given, line);
