@@ -307,7 +307,8 @@ class ShellScriptTests {
             assertThat(run.out).isEqualTo("Asia/Tokyo\n");
             assertThat(rows()).containsExactly("after");
         } finally {
-            cluster.start(follower);
+            cluster.startAll();
+            cluster.awaitLeader();
         }
     }
 

@@ -120,7 +120,7 @@ class ShellTerminalTests {
         type("DROP TABLE people;", "people;");
         type(CTRL_C, "lightraft=# ");
         type(".mod\tcs\t\r", "lightraft=# ");
-        type("selec\tcount(*), * FROM people;\r", "2,a\\b!,Zoë", "lightraft=# ");
+        type("selec\tcount(*), * FROM people;\r", "2,\"a\\b!\",Zoë", "lightraft=# ");
 
         // The write lock is free again only if the node has cancelled the statement.
         type("BEGIN IMMEDIATE;\r", "lightraft=*# ");

@@ -314,7 +314,7 @@ class OperatorSessionTests {
             LocalCluster.soon().until(() -> cluster.http(leader).get("/readyz").status() != 200);
 
             try (NcClient nc = cluster.nc(leader)) {
-                assertThat(nc.ask("DELETE FROM t")).contains("Nothing was done", ".continue");
+                assertThat(nc.ask("DELETE FROM t")).contains("no quorum", ".continue");
                 nc.ask(".consistency none");
                 assertThat(nc.ask("SELECT price FROM t")).contains("1.50");
             }
