@@ -141,7 +141,7 @@ class FormCheckTests {
                 List.of(Instant.parse("2026-10-25T01:30:00Z"), Instant.parse("2026-11-01T06:30:00Z"));
         try (PreparedStatement insert = writer.prepareStatement("INSERT INTO t VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)")) {
             for (int row = 0; row < 50; row++) {
-                int unit = (int) Math.pow(10, random.nextInt(10));
+                long unit = (long) Math.pow(10, random.nextInt(10));
                 Instant instant = (row < 2
                                 ? repeatedHours.get(row)
                                 : Instant.ofEpochSecond(random.nextLong(4_000_000_000L)))
