@@ -1,6 +1,5 @@
 // The live view of a table: its changes as they are committed, newest first.
-import { Refusal, ask, bytes, confirm, h, may, read, send, sentence, time } from './console.js'
-import { lines } from './stream.js'
+import { Refusal, ask, asOwn, bytes, confirm, h, lines, may, read, send, sentence, time } from './console.js'
 
 const KEPT = 100
 const LONGEST = 200
@@ -16,7 +15,7 @@ addEventListener('hashchange', () => running.abort())
 /**
  * Returns a card with the changes of a table, or with a button that watches it.
  *
- * @param changed called soon after rows have changed
+ * @param changed called soon after rows or columns have changed
  */
 export function liveChanges(table, changed) {
   const card = h('div.card.changes', { 'aria-label': 'Live changes' })
@@ -43,7 +42,7 @@ export function liveChanges(table, changed) {
   }
 
   const run = pragma => async () => {
-    const { results: [result] } = await ask('db/execute', { method: 'POST', body: [`PRAGMA ${pragma}='${table.replaceAll("'", "''")}'`] })
+    const { results: [result] } = await ask('db/execute', { method: 'POST', body: [asOwn(`PRAGMA ${pragma}='${table.replaceAll("'", "''")}'`)] })
     if (result.error) {
       throw new Error(result.error)
     }
@@ -112,6 +111,7 @@ class Digits {
 function painter(list, changed) {
   const changes = []
   let frame, refresh
+  let refreshed = Promise.resolve()
   return change => {
     changes.unshift(change)
     changes.length = Math.min(changes.length, KEPT)
@@ -119,7 +119,12 @@ function painter(list, changed) {
       frame = null
       list.replaceChildren(tableOf(changes))
     })
-    refresh ??= setTimeout(() => changed().finally(() => (refresh = null)), REFRESH_MILLIS)
+    refresh ??= setTimeout(() => {
+      refreshed = refreshed.then(() => {
+        refresh = null // a change from now on may be missed by this read
+        return changed()
+      })
+    }, REFRESH_MILLIS)
   }
 }
 

@@ -214,17 +214,30 @@ export default function cluster(root) {
   }
 
   function verify() {
+    const progress = h('p.muted', { role: 'status' })
     confirm({
       title: 'Compare contents',
-      text: 'Every node hashes its database at the same log index, and the hashes are compared. Writes are not blocked.',
+      text: `Every node hashes its database at the same log index, and the hashes are compared. Writes are not blocked.${
+        now.unanswered.length ? ` Left out, as it does not answer: ${names(now.unanswered)}.` : ''}`,
+      content: progress,
       button: 'Compare',
       act: async () => {
-        const { equal, index, nodes: all, unanswered } = await ask('admin/verify?timeout=10m', { method: 'POST' })
-        const differ = all.filter(node => node.equal === false).map(node => `node ${node.nodeId}`)
-        return equal ? `All ${all.length} nodes have the same data, as of entry ${count(index)}.`
-          : differ.length ? `Mismatch: ${differ.join(', ')} differs from the majority.`
-            : equal === false ? 'The nodes differ, and no majority agrees.'
-              : `No difference was found, but ${unanswered.map(id => `node ${id}`).join(', ')} did not answer.`
+        if (now.state === 'DOWN') {
+          throw new Error('a comparison needs a majority of the nodes. Start those that are down first')
+        }
+        const missing = now.unanswered
+        const report = () => {
+          const gone = now.unanswered.filter(id => !missing.includes(id))
+          progress.textContent = `Comparing…${gone.length ? ` Waiting up to ten minutes for ${names(gone)}, which no longer answers.` : ''}`
+        }
+        const reporting = setInterval(report, 1000)
+        report()
+        try {
+          return verdict(await ask('admin/verify?timeout=10m', { method: 'POST', body: { missing } }))
+        } finally {
+          clearInterval(reporting)
+          progress.textContent = ''
+        }
       }
     })
   }
@@ -236,6 +249,18 @@ export default function cluster(root) {
         h('time', null, time(event.at)), event.id == null ? '' : swatch(event.id), event.text)))
     }
   }
+}
+
+const names = ids => ids.map(id => `node ${id}`).join(', ')
+
+function verdict({ equal, index, nodes, unanswered }) {
+  const differing = nodes.filter(node => node.equal === false).map(node => node.nodeId)
+  if (equal) {
+    return `All ${nodes.length} nodes have the same data, as of entry ${count(index)}.`
+  } else if (differing.length) {
+    return `Mismatch: ${names(differing)} differs from the majority.`
+  }
+  return equal === false ? 'The nodes differ, and no majority agrees.' : `No difference was found, but ${names(unanswered)} did not answer.`
 }
 
 const address = host => `${location.protocol}//${host}/console/`

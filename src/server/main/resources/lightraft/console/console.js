@@ -144,9 +144,27 @@ function words(text, status) {
 
 export const ask = async (path, options) => (await send(path, options)).json()
 
+/** The lines of a response that are not empty, as they arrive. */
+export async function* lines(stream) {
+  const reader = stream.pipeThrough(new TextDecoderStream()).getReader()
+  let rest = ''
+  const next = () => reader.read().catch(lost)
+  for (let part = await next(); !part.done; part = await next()) {
+    const all = (rest + part.value).split('\n')
+    rest = all.pop()
+    yield* all.filter(Boolean)
+  }
+  if (rest.trim()) {
+    yield rest
+  }
+}
+
+/** Marks a statement as the console's own, in the way of the JDBC driver, so that nodes don't count it among the users'. */
+export const asOwn = sql => sql.replace(/^\w+/, '$& /*driver*/')
+
 /** Several reads in one snapshot. Without a majority, what this node has: it is then that somebody wants to look. */
 export async function read(...statements) {
-  const body = statements.map(statement => [].concat(statement))
+  const body = statements.map(statement => [].concat(statement)).map(([sql, ...values]) => [asOwn(sql), ...values])
   let answer
   try {
     answer = await ask('db/query?timeout=3s', { method: 'POST', body })
@@ -219,7 +237,7 @@ async function logOut() {
     location.reload()
   }
   try {
-    await (await import('./stream.js')).leave() // that needs the token
+    await (await import('./session.js')).leave() // that needs the token
     await send('admin/login?timeout=5s', { method: 'DELETE', authorization: `Bearer ${session.token}`, within: TIMEOUT_MILLIS.later })
   } catch (e) {
     if (e.status !== 401) { // with that, the token has already ended
@@ -241,11 +259,21 @@ export const sentence = text => text.replace(/^[a-z](?![a-z]*[A-Z])/, first => f
  * Says what is going to happen, and does it on a click.
  *
  * @param act gives the words for what was done
+ * @param stop asks a running `act` to end, which then tells the outcome. Without it, the dialog can only be closed meanwhile
  */
-export function confirm({ title, text, button, danger, content, act }) {
+export function confirm({ title, text, button, danger, content, act, stop }) {
   const problem = h('p.problem', { role: 'alert' })
   const go = h('button', { class: danger ? 'danger' : 'primary' }, button)
-  const cancel = h('button', { type: 'button', click: () => dialog.close() }, 'Cancel')
+  const leave = event => {
+    event.preventDefault()
+    if (stop && form.classList.contains('busy')) {
+      cancel.disabled = true
+      stop()
+    } else {
+      dialog.close()
+    }
+  }
+  const cancel = h('button', { type: 'button', click: leave }, 'Cancel')
   const buttons = h('div.buttons', null, cancel, go)
   const form = h('form', {
     submit: async event => {
@@ -253,6 +281,7 @@ export function confirm({ title, text, button, danger, content, act }) {
       go.disabled = true
       problem.textContent = ''
       form.classList.add('busy')
+      cancel.textContent = stop ? 'Cancel' : 'Close'
       try {
         const done = await act()
         if (done) {
@@ -264,12 +293,15 @@ export function confirm({ title, text, button, danger, content, act }) {
         }
       } catch (e) {
         problem.textContent = sentence(e.message)
-        go.disabled = false
+        go.disabled = cancel.disabled = false
+        cancel.textContent = 'Cancel'
+        buttons.scrollIntoView({ block: 'nearest' })
+        problem.scrollIntoView({ block: 'nearest' })
       }
       form.classList.remove('busy')
     }
   }, h('h2', null, title), h('p', null, text), content, problem, buttons)
-  const dialog = h('dialog', { 'aria-label': title, close: () => dialog.remove() }, form)
+  const dialog = h('dialog', { 'aria-label': title, cancel: event => event.target === dialog && leave(event), close: () => dialog.remove() }, form)
   document.body.append(dialog)
   dialog.showModal()
 }

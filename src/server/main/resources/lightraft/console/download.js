@@ -1,14 +1,11 @@
 // Saves all rows of a query as CSV for a spreadsheet. The node runs the query again, and writes the file.
-import { h, lost, send } from './console.js'
-
-/** Integers beyond 2^53 keep their digits where the browser can write raw JSON. */
-const parameter = ({ type, value }) => (type === 'null' ? null
-  : type !== 'integer' ? value : JSON.rawJSON?.(String(BigInt(value))) ?? Number(value))
+import { h, lost } from './console.js'
+import { csvOf } from './session.js'
 
 /** Where numbers have a decimal comma, spreadsheets expect semicolons between the columns. */
 const SEPARATOR = (1.5).toLocaleString().includes(',') ? ';' : ','
 
-export function downloadButton({ text, args, level }) {
+export function downloadButton(statement) {
   const problem = h('span.muted', { role: 'alert' })
   const button = h('button.quiet', { title: 'Run the query again, and save all its rows for a spreadsheet', click: save }, 'Download')
 
@@ -16,9 +13,7 @@ export function downloadButton({ text, args, level }) {
     button.disabled = true
     problem.textContent = ''
     try {
-      const response = await send(`db/query?excel&separator=${SEPARATOR}&level=${level}`, {
-        method: 'POST', body: [[text, ...args.map(parameter)]], accept: 'text/csv'
-      })
+      const response = await csvOf(statement, SEPARATOR)
       if (!response.headers.get('Content-Type')?.startsWith('text/csv')) {
         throw new Error('the answer is not from a node, but from a proxy in front of it')
       }

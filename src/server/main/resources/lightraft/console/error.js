@@ -1,6 +1,5 @@
 // Where in the text of a statement an error is. SQLite says what is wrong, and rarely where.
-import { ask } from './console.js'
-import { tokens } from './text.js'
+import { ask, asOwn } from './console.js'
 
 /** What each finds is a name or a keyword of the statement. */
 const NAMED = [
@@ -19,16 +18,17 @@ const NAMED = [
   /^"(\w+)" (?:is reserved|can't be part of a write)/
 ]
 
-/** @return where it begins and ends in the whole text, of which the statement is a part; null when nothing tells */
-export async function find(message, { text, start }) {
-  const all = tokens(text)
+/** @return where it begins and ends in the whole text, of which the statement is a part; nothing if the message doesn't tell */
+export async function find(message, statement) {
+  const { text, tokens, start } = statement
   const near = /^near "([\s\S]+)": syntax error/.exec(message)?.[1]
   const unknown = /^unrecognized token: "([\s\S]+)"$/.exec(message)?.[1]
-  const spot = near ? await nearest(near, text, all.filter(token => token.text === near))
-    : unknown ? { start: text.indexOf(unknown), end: text.indexOf(unknown) + unknown.length }
-      : message === 'incomplete input' ? all.at(-1)
-        : named(message, all)
-  return spot && spot.start >= 0 ? { start: start + spot.start, end: start + spot.end } : null
+  if (near) {
+    return nearest(near, statement, tokens.filter(token => token.text === near))
+  } else if (unknown && text.includes(unknown)) {
+    return { start: start + text.indexOf(unknown), end: start + text.indexOf(unknown) + unknown.length }
+  }
+  return message === 'incomplete input' ? tokens.at(-1) : named(message, tokens)
 }
 
 function named(message, all) {
@@ -38,11 +38,11 @@ function named(message, all) {
 }
 
 /** Of several places the one where the shortest text ends that has the same error. */
-async function nearest(near, text, spots) {
+async function nearest(near, { text, start }, spots) {
   if (spots.length < 2) {
     return spots[0]
   }
-  const tries = spots.slice(0, 50).map(token => `EXPLAIN ${text.slice(0, token.end)}`)
+  const tries = spots.slice(0, 50).map(token => asOwn(`EXPLAIN ${text.slice(0, token.end - start)}`))
   const { results } = await ask('db/query?level=none', { method: 'POST', body: tries }).catch(() => ({ results: [] }))
   return spots[results.findIndex(result => result.error?.startsWith(`near "${near}"`))] ?? spots[0]
 }

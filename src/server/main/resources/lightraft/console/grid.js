@@ -4,7 +4,7 @@ import { bytes, h } from './console.js'
 const LONGEST = 2000
 export const SHORT_BYTES = 32
 
-export const isNumber = one => one.type === 'integer' || one.type === 'float'
+export const isNumber = one => ['integer', 'float', 'decimal'].includes(one.type)
 
 /** A column of numbers, of which some may be missing. */
 export const isSeries = (rows, i) => rows.some(row => isNumber(row[i])) && rows.every(row => isNumber(row[i]) || row[i].type === 'null')

@@ -1,6 +1,8 @@
 // The dialog that imports a file into a table.
 import { ask, confirm, h, plural, sentence } from './console.js'
 
+const RETRY_MILLIS = 200
+
 /** The options of /db/import, which its messages name as they are on the command line. */
 const OPTIONS = {
   header: [['true', 'yes (--header)'], ['false', 'no (--no-header)']],
@@ -33,6 +35,7 @@ function open(done) {
   const options = h('details', null, h('summary', null, 'Options'), Object.entries(OPTIONS).map(option))
   const content = h('div', null, field('file', 'File', file),
     field('table', 'Table', h('input', { placeholder: 'named after the file' })), options)
+  let running
   confirm({
     title: 'Import a file',
     text: 'Creates or fills a table from CSV, TSV, JSON or NDJSON, or adds the tables of a SQLite file. All rows are imported, or none.',
@@ -41,12 +44,43 @@ function open(done) {
     act: async () => {
       const query = new URLSearchParams({ name: file.files[0].name })
       content.querySelectorAll('input, select').forEach(input => input !== file && input.value && query.set(input.name, input.value))
-      const { tables, notes } = await ask(`db/import?${query}`, { method: 'POST', body: file.files[0] }).catch(e => {
-        options.open ||= e.status < 500 // an option may help
-        throw e.status ? e : new Error(`${e.message}. Check whether the rows were imported before retrying`)
+      running = start(query, file.files[0])
+      const { tables, notes } = await running.result.catch(e => {
+        options.open ||= e.status < 500 && !running.isCancelled // an option may help
+        throw e
       })
       done(tables[0].name).catch(() => {}) // the rows are in, even if they can’t be shown
-      return [...tables.map(table => `Imported ${plural(table.rows, 'row')} into ${table.name}.`), ...notes.map(sentence)].join(' ')
-    }
+      return [running.isCancelled && 'It was too late to cancel.',
+        ...tables.map(table => `Imported ${plural(table.rows, 'row')} into ${table.name}.`), ...notes.map(sentence)].filter(Boolean).join(' ')
+    },
+    stop: () => running.cancel()
   })
+}
+
+/** Begins an import. The upload is cut only when the node has promised to import nothing, so the outcome is always known. */
+function start(query, file) {
+  const id = crypto.getRandomValues(new Uint32Array(4)).join('-')
+  const upload = new AbortController()
+  let hasEnded = false
+  const result = ask(`db/import?${query}&id=${id}`, { method: 'POST', body: file, signal: upload.signal }).catch(e => {
+    if (upload.signal.aborted) {
+      throw new Error('the import was cancelled. Nothing was imported')
+    }
+    throw e.status ? e : new Error(`${e.message}. Check whether the rows were imported before retrying`)
+  }).finally(() => { hasEnded = true })
+
+  return {
+    result,
+    isCancelled: false,
+    async cancel() {
+      this.isCancelled = true
+      while (!hasEnded) { // the import may not have reached the node yet
+        const { cancelled } = await ask(`db/cancel-import?id=${id}`, { method: 'POST' }).catch(() => ({}))
+        if (cancelled) {
+          upload.abort()
+        }
+        await new Promise(resolve => setTimeout(resolve, RETRY_MILLIS))
+      }
+    }
+  }
 }

@@ -1,17 +1,36 @@
 // How SQLite goes about a statement, as a tree.
 import { h, read } from './console.js'
-import { parameters } from './text.js'
+import { is, parameters, statements } from './text.js'
 
 /** Reading all of a table is what makes most statements slow. An index that has all that is asked for is read whole, too. */
 function kind(detail) {
-  return /^SCAN (?!CONSTANT|\()/.test(detail) && !/VIRTUAL TABLE/.test(detail) ? 'scan' : /TEMP B-TREE|AUTOMATIC/.test(detail) ? 'sort' : ''
+  if (/^SCAN (?!CONSTANT|\()/.test(detail) && !/VIRTUAL TABLE/.test(detail)) {
+    return 'scan'
+  }
+  return /TEMP B-TREE|AUTOMATIC/.test(detail) ? 'sort' : ''
 }
 
 const NOTES = { scan: 'reads all rows', sort: 'sorts or builds a temporary index on every run' }
 
+/** Returns the statement that asks for the plan of another, with the same values and places in the editor. */
+export function explaining(statement) {
+  const { text, tokens, start } = statement
+  const first = tokens.find((token, i) => !is(token, ['EXPLAIN', 'QUERY', 'PLAN'][i])) ?? tokens[0]
+  const prefix = statements('EXPLAIN QUERY PLAN')[0]
+  return {
+    ...statement,
+    text: `${prefix.text} ${text.slice(first.start - start)}`,
+    tokens: [...prefix.tokens, ...tokens.slice(tokens.indexOf(first))],
+    start: first.start - prefix.text.length - 1
+  }
+}
+
+export const isPlan = ({ tokens }) => is(tokens[0], 'EXPLAIN') && is(tokens[1], 'QUERY')
+
+/** Asks for the plan of a statement in SQLite's SQL, without values. */
 export async function plan(sql) {
-  const bare = sql.replace(/^\s*EXPLAIN\s+(QUERY\s+PLAN\s+)?/i, '')
-  const [rows] = await read([`EXPLAIN QUERY PLAN ${bare}`, ...parameters(bare).map(() => null)])
+  const [statement] = statements(sql)
+  const [rows] = await read([explaining(statement).text, ...parameters(statement).map(() => null)])
   return tree(rows)
 }
 

@@ -9,7 +9,7 @@ const WHOLE_STEPS = Array.from({ length: 15 }, (_, i) => [1, 2, 5].map(step => s
 
 /** strftime gives years and hours as texts. */
 const isNumeral = one => isNumber(one) || one.type === 'text' && /^-?\d+(\.\d+)?$/.test(one.value)
-const isDate = one => one.type === 'text' && /^\d{4}-\d\d(-\d\d([ T]\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d:\d\d)?)?)?$/.test(one.value)
+const isDate = one => one.type === 'text' && /^\d{4}-\d\d(-\d\d([ T]\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d(:\d\d)?)?)?)?$/.test(one.value)
 
 /** Without those that have no place. */
 const placed = rows => rows.filter(([first]) => first.type !== 'null')
@@ -22,7 +22,7 @@ export function isPlottable({ columns, rows }) {
 
 /** Dates without a zone are taken for UTC, as SQLite does. */
 function seconds(text) {
-  const [day, time] = text.split(/[ T]/)
+  const [day, time] = text.replace(/:.*[+-]\d\d$/, '$&:00').split(/[ T]/)
   return Date.parse(!time ? day : `${day}T${time}${/Z|[+-]/.test(time) ? '' : 'Z'}`) / 1000
 }
 

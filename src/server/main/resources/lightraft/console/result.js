@@ -1,10 +1,10 @@
 // What a statement answers: as a table, as a plot, and as text for elsewhere.
 import { count, duration, h, plural } from './console.js'
 import { grid, isNumber, numeral } from './grid.js'
-import { tree } from './plan.js'
+import { isPlan, tree } from './plan.js'
 import { draw, isPlottable } from './plot.js'
-import { ROWS } from './stream.js'
-import { tokens } from './text.js'
+import { ROWS } from './session.js'
+import { verbOf } from './text.js'
 
 const VACUUM_DOES_NOTHING = 'VACUUM did nothing: later rows reuse the free space. To shrink the files, call POST /admin/vacuum on each node.'
 
@@ -16,19 +16,18 @@ const VACUUM_DOES_NOTHING = 'VACUUM did nothing: later rows reuse the free space
  * @param tools further buttons for a table
  * @param more gives the rows behind so many; nothing when there was an error. False where they can't be had
  */
-export function result(answer, sql, { millis, more, label, tools }) {
+export function result(answer, statement, { millis, more, label, tools }) {
   const name = label && h('code.muted', null, label)
-  const took = millis == null ? '' : `, ${duration(millis)}`
+  const took = (answer.isUndone ? ', rolled back' : '') + (millis == null ? '' : `, ${duration(millis)}`)
   if (!answer.columns.length) {
-    const verb = tokens(sql)[0].text.toUpperCase()
+    const verb = verbOf(statement)
     if (verb === 'VACUUM') {
       return h('div.card.done', null, name, h('span', null, VACUUM_DOES_NOTHING))
     }
-    const what = ['INSERT', 'UPDATE', 'DELETE', 'REPLACE', 'WITH'].includes(verb) ? `${plural(answer.changed, 'row')} changed` : 'Done'
+    const what = ['INSERT', 'UPDATE', 'DELETE', 'REPLACE'].includes(verb) ? `${plural(answer.changed, 'row')} changed` : 'Done'
     return h('div.card.done', null, name, h('span', null, what + took))
   }
-  return /^EXPLAIN QUERY PLAN /i.test(tokens(sql).slice(0, 4).map(token => token.text).join(' ')) ? h('div.card', null, name, tree(planned(answer)))
-    : table(answer, took, more, name, tools)
+  return isPlan(statement) ? h('div.card', null, name, tree(planned(answer))) : table(answer, took, more, name, tools)
 }
 
 const planned = ({ rows }) => rows.map(([id, parent, , detail]) => ({ id: id.value, parent: Number(parent.value), detail: detail.value }))
@@ -50,6 +49,8 @@ function table(answer, took, next, name, tools) {
       append(behind.rows)
       more.hidden = !answer.more
       tell()
+      plotted.hidden = !isPlottable(answer)
+      show(!plotted.hidden && !rows.isConnected)
     }
     more.disabled = false
   }
@@ -62,16 +63,18 @@ function table(answer, took, next, name, tools) {
       setTimeout(() => { button.textContent = name }, 1200)
     }
   }, name))
-  const plotted = isPlottable(answer) && h('button.quiet', {
-    click: () => {
-      const back = content.firstChild !== rows
-      plotted.textContent = back ? 'Plot' : 'Table'
-      content.replaceChildren(back ? rows : h('div.plot'))
-      if (!back) {
-        draw(answer, content.firstChild)
-      }
+  const plotted = h('button.quiet', { hidden: !isPlottable(answer), click: () => show(rows.isConnected) }, 'Plot')
+
+  function show(asPlot) {
+    plotted.textContent = asPlot ? 'Table' : 'Plot'
+    if (asPlot) {
+      content.replaceChildren(h('div.plot'))
+      draw(answer, content.firstChild)
+    } else if (!rows.isConnected) {
+      content.replaceChildren(rows)
     }
-  }, 'Plot')
+  }
+
   return h('div.card.answer', null, name,
     h('div.title', null, summary, h('div.tools', null, tools, plotted, h('span.muted', null, 'Copy as'), copies)), content, more)
 }

@@ -80,7 +80,7 @@ function rows(one) {
       below.firstChild.replaceChildren()
     } else {
       below.firstChild.replaceChildren(await plan(runs).catch(e => h('p.problem', null, e.message)),
-        h('a', { href: `#sql/${encodeURIComponent(runs)}` }, 'Open in the editor'))
+        h('a', { href: `#sql/${encodeURIComponent(one.sql)}` }, 'Open in the editor'))
     }
   }
   return h('tbody', null, h('tr', null,

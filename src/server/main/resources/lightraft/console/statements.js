@@ -74,7 +74,7 @@ export default function statements(root) {
           one.scans && h('span.mark', null, 'scans a table')),
         COLUMNS.map(({ name, field, format }) => h('td.number', { 'data-name': name }, format(one[field])))),
       isOpen && h('tr', null, h('td', { colspan: COLUMNS.length + 1 },
-        tree(one.plan), h('a', { href: `#sql/${encodeURIComponent(one.translated ?? one.sql)}` }, 'Open in the editor'))))
+        tree(one.plan), h('a', { href: `#sql/${encodeURIComponent(one.sql)}` }, 'Open in the editor'))))
   }
 
   look()

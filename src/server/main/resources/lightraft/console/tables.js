@@ -3,10 +3,10 @@ import { liveChanges } from './changes.js'
 import { h, isDown, may, plural, read, sentence, svg } from './console.js'
 import { SHORT_BYTES, grid } from './grid.js'
 import { importButton } from './import.js'
+import { quoted } from './text.js'
 
 const FIRST_ROWS = 50
 const LONGEST = 300
-const quoted = name => `"${name.replaceAll('"', '""')}"`
 /** A letter for the type, and the value as text, as JavaScript has no long integers. What is long stays at the node. */
 const told = value => `substr(typeof(${value}), 1, 1) || CASE typeof(${value})
   WHEN 'blob' THEN length(${value}) || ' ' || hex(substr(${value}, 1, ${SHORT_BYTES}))
@@ -62,38 +62,54 @@ export default function tables(root) {
       detail.replaceChildren(h('div.card.empty', null, h('h1', null, 'No tables yet'),
         h('p.muted', null, isDown() ? 'Tables can’t be created while the cluster accepts no writes.'
           : may('write') ? 'The SQL editor has an example to start from.' : 'Creating a table requires the role write.'),
-        may('write') && !isDown() && [h('a.button', { href: '#sql' }, 'Create a table'), ' ', importer()]))
+        may('write') && !isDown() && [h('a.button', { href: '#sql' }, 'Create a table'), ' ', importer()]), sequences())
     } else if (!table) {
-      detail.replaceChildren(h('div.card', null, h('h1', null, counted(schema.tables)), drawing(schema, schema.tables),
-        schema.sequences.length > 0 && h('p.muted.sequences', null, `Sequences: ${schema.sequences.join(', ')}`)))
+      detail.replaceChildren(h('div.card', null, h('h1', null, counted(schema.tables)), drawing(schema, schema.tables)), sequences())
     } else {
-      if (table.type === 'view') { // asked for alone, as one whose table is gone has none
-        [table.columns] = await read(['SELECT * FROM pragma_table_xinfo(?)', current]).catch(() => [[]])
-        if (current !== table.name) {
-          return // another has been chosen meanwhile
-        }
+      await showTable(table)
+    }
+  }
+
+  const sequences = () => (schema.sequences.length ? h('p.card.muted.sequences', null, `Sequences: ${schema.sequences.join(', ')}`) : '')
+
+  async function showTable(table) {
+    const { name } = table
+    if (table.type === 'view') { // asked for alone, as one whose table is gone has none
+      [table.columns] = await read(['SELECT * FROM pragma_table_xinfo(?)', name]).catch(() => [[]])
+      if (current !== name) {
+        return // another has been chosen meanwhile
       }
-      const rows = h('div.scroll', { tabindex: 0 }, h('p.muted', null, 'Reading…'))
-      const heading = h('h2', null, 'Rows')
-      detail.replaceChildren(about(table), h('div.card', null, h('div.title', null, heading,
-        h('a', { href: `#sql/${encodeURIComponent(`SELECT * FROM ${quoted(current)} LIMIT 100;\n`)}` }, 'Open in the editor')), rows))
-      const columns = table.columns.map(column => column.name)
-      const values = columns.map((column, i) => `${told(quoted(column))} AS v${i}`)
-      const readRows = async () => {
-        try {
-          const [found] = await read(`SELECT ${values.join(', ') || '*'} FROM ${quoted(current)} LIMIT ${FIRST_ROWS}`)
-          heading.textContent = found.length < FIRST_ROWS ? plural(found.length, 'row') : `The first ${FIRST_ROWS} rows`
-          rows.replaceChildren(found.length ? grid(table.columns, found.map(row => columns.map((_, i) => cellOf(row[`v${i}`])))).table
-            : h('p.muted', null, 'No rows.'))
-        } catch (e) {
-          rows.replaceChildren(h('p.problem', null, e.message))
-        }
-      }
-      if (table.type === 'table') {
-        detail.lastChild.before(liveChanges(current, readRows))
+    }
+    const description = h('div', null, about(table))
+    const heading = h('h2', null, 'Rows')
+    const rows = h('div.scroll', { tabindex: 0 }, h('p.muted', null, 'Reading…'))
+    const editor = h('a', { href: `#sql/${encodeURIComponent(`SELECT * FROM ${quoted(name)} LIMIT 100;\n`)}` }, 'Open in the editor')
+
+    async function readRows() {
+      // Without its table, SQLite would take the name of a column that is gone for a text.
+      const values = table.columns.map((column, i) => `${told(`t.${quoted(column.name)}`)} AS v${i}`)
+      const [found] = await read(`SELECT ${values.join(', ') || '*'} FROM ${quoted(name)} t LIMIT ${FIRST_ROWS}`)
+      heading.textContent = found.length < FIRST_ROWS ? plural(found.length, 'row') : `The first ${FIRST_ROWS} rows`
+      rows.replaceChildren(found.length ? grid(table.columns, found.map(row => values.map((_, i) => cellOf(row[`v${i}`])))).table
+        : h('p.muted', null, 'No rows.'))
+    }
+
+    async function renew() {
+      const [[stored]] = await read([`SELECT sql FROM sqlite_schema WHERE type = 'table' AND name = ?`, name])
+      if (stored && stored.sql !== table.sql) {
+        await load()
+        table = schema.tables.find(one => one.name === name) ?? table
+        description.replaceChildren(about(table))
       }
       await readRows()
     }
+
+    const showProblem = e => rows.replaceChildren(h('p.problem', null, e.message))
+    detail.replaceChildren(description,
+      table.type === 'table' ? liveChanges(name, () => renew().catch(showProblem)) : '',
+      h('div.card', null, h('div.title', null, heading, editor), rows),
+      schema.tables.length === 1 ? sequences() : '') // there is no overview then
+    await readRows().catch(showProblem)
   }
 
   function about(table) {

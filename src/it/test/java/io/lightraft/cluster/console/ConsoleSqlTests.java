@@ -1,11 +1,10 @@
 package io.lightraft.cluster.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.lightraft.LongRunning;
-import io.lightraft.cluster.fixture.ConsoleCluster;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,29 +13,13 @@ import org.openqa.selenium.Keys;
 /** Tests the console's SQL editor in a browser: typing, the results, and what a user can do with them. */
 @Tag("thorough")
 @LongRunning
-class ConsoleSqlTests extends ConsoleCluster {
+class ConsoleSqlTests extends ConsoleEditor {
 
-    private static final String NUMBERS = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT %d)";
+    private static final String TEXT = "document.querySelector('.CodeMirror').CodeMirror.getValue()";
 
     @BeforeEach
-    void openTheEditor() {
-        page("sql");
-        browser.see(".CodeMirror"); // load the editor now: a stopped node can't serve it
-    }
-
-    private static void run(String sql) {
-        browser.evaluate("document.querySelector('.results')?.replaceChildren()"); // or the old answer could match
-        browser.write(sql);
-        browser.pressControlEnter();
-    }
-
-    private static void run(String sql, String answer) {
-        run(sql);
-        browser.see(".results", answer);
-    }
-
-    private static void make(String... statements) throws Exception {
-        cluster.http(0).run(statements);
+    void open() {
+        openTheEditor();
     }
 
     @Test
@@ -83,6 +66,61 @@ class ConsoleSqlTests extends ConsoleCluster {
     }
 
     @Test
+    void aClickRemovesTheExampleUnlessItHasRun() throws Exception {
+        make("CREATE TABLE IF NOT EXISTS example(n)");
+        openTheEditor();
+        browser.see(".CodeMirror").click();
+        browser.type("SELECT 7");
+        assertThat(browser.evaluate(TEXT)).isEqualTo("SELECT 7");
+
+        openTheEditor();
+        press("Run", " row");
+        browser.see(".CodeMirror").click();
+        assertThat(browser.evaluate(TEXT)).asString().contains("LIMIT 100");
+    }
+
+    @Test
+    void aDoubleClickRunsOnce() throws Exception {
+        make("DROP TABLE IF EXISTS clicked", "CREATE TABLE clicked(n)");
+        browser.write("INSERT INTO clicked VALUES(1)");
+        for (String button : List.of("button.primary", "button.primary + button")) {
+            browser.click(button, 1);
+            browser.see(".results", "1 row changed");
+            browser.see("button.primary:enabled");
+            browser.click(button, 2);
+            browser.see("button.primary:enabled");
+            browser.evaluate("document.querySelector('.results').replaceChildren()");
+        }
+
+        assertThat(rows("SELECT n FROM clicked")).hasSize(2);
+    }
+
+    @Test
+    void completesNamesWithTheQuotesThatTheyNeed() throws Exception {
+        make(
+                "CREATE TABLE IF NOT EXISTS \"line items\"(a)",
+                "CREATE TABLE IF NOT EXISTS sale(\"unit price\", \"group\", total)",
+                "CREATE TABLE IF NOT EXISTS constructor(a)",
+                "CREATE TABLE IF NOT EXISTS __proto__(a)");
+        openTheEditor();
+        Map<String, String> completions = Map.of(
+                "line", "\"line items\"",
+                "\"line", "\"line items\"",
+                "sale.un", "sale.\"unit price\"",
+                "sale.gr", "sale.\"group\"",
+                "sale.to", "sale.total",
+                "constru", "constructor",
+                "__pro", "__proto__");
+        completions.forEach((start, name) -> {
+            browser.write("SELECT " + start);
+            browser.pressKeys(Keys.chord(Keys.CONTROL, " "));
+            browser.see(".CodeMirror-hint");
+            browser.pressKeys(Keys.ENTER);
+            assertThat(browser.evaluate(TEXT)).isEqualTo("SELECT " + name);
+        });
+    }
+
+    @Test
     void aScriptRunsUntilItsFirstError() throws Exception {
         cluster.http(0).run("DROP TABLE IF EXISTS steps", "CREATE TABLE steps(n)");
         browser.write("INSERT INTO steps VALUES(1);\nINSERT INTO nowhere VALUES(2);\nINSERT INTO steps VALUES(3);");
@@ -92,19 +130,6 @@ class ConsoleSqlTests extends ConsoleCluster {
         browser.see(".results", "The following statement was not run.");
         browser.see(".wrong", "nowhere");
         assertThat(cluster.http(0).rows("SELECT n FROM steps")).containsExactly("1");
-    }
-
-    @Test
-    void aScriptAsksForAllOfItsParametersBeforeItRuns() throws Exception {
-        cluster.http(0).run("DROP TABLE IF EXISTS given", "CREATE TABLE given(n)");
-        browser.write("INSERT INTO given VALUES(:n);\nSELECT count(*) AS given FROM given;");
-        browser.pressControlShiftEnter();
-        browser.see(".results", "Enter the parameter values");
-        assertThat(cluster.http(0).rows("SELECT n FROM given")).isEmpty();
-        browser.see(".values input").sendKeys("7");
-        browser.press("Run all");
-        browser.see(".results th", "given");
-        assertThat(cluster.http(0).rows("SELECT n FROM given")).containsExactly("7");
     }
 
     @Test
@@ -127,7 +152,9 @@ class ConsoleSqlTests extends ConsoleCluster {
                         "document.querySelector('.answer tbody tr:last-child').innerText.trim().split(/\\s+/).join()"))
                 .isEqualTo("2000,4000");
         browser.press("Plot");
-        browser.see(".answer .uplot canvas");
+        browser.see(".u-legend", "4000");
+        browser.press("1,000 more");
+        browser.see(".u-legend", "6000");
     }
 
     @Test
@@ -157,13 +184,9 @@ class ConsoleSqlTests extends ConsoleCluster {
         browser.see(".values input").sendKeys("9007199254740993");
         browser.press("Run");
         browser.see(".results", "and more");
-        browser.evaluate("void (URL.createObjectURL = blob => (blob.text().then(text => { window.saved = text }), ''),"
-                + " HTMLAnchorElement.prototype.click = function () { delete HTMLAnchorElement.prototype.click })");
-        browser.press("Download");
-        await().untilAsserted(() -> assertThat(browser.evaluate("(window.saved ?? '').replaceAll('\\r\\n', '\\n')"))
-                .asString()
+        assertThat(download().replace("\r\n", "\n"))
                 .startsWith("i,formula,code,big\n1,'=ü,'007,'9007199254740993\n")
-                .hasLineCount(1501));
+                .hasLineCount(1501);
     }
 
     @Test
@@ -171,37 +194,6 @@ class ConsoleSqlTests extends ConsoleCluster {
         browser.evaluate("document.querySelector('.skip').click()");
         assertThat(browser.evaluate("location.hash + ' ' + document.activeElement.id"))
                 .isEqualTo("#sql main");
-    }
-
-    @Test
-    void completesTablesThatAreNamedLikePropertiesOfJavaScript() {
-        run("CREATE TABLE constructor(a)", "Done");
-        run("CREATE TABLE __proto__(a)", "Done");
-        for (String table : List.of("constructor", "__proto__")) {
-            browser.write("SELECT * FROM " + table.substring(0, 7));
-            await().untilAsserted(() -> assertThat(browser.evaluate("(editor => (editor.execCommand('goDocEnd'),"
-                            + " editor.showHint(), document.querySelector('.CodeMirror-hints')?.textContent ?? ''))"
-                            + "(document.querySelector('.CodeMirror').CodeMirror)"))
-                    .asString()
-                    .contains(table));
-        }
-    }
-
-    @Test
-    void aTransactionLastsUntilItsEnd() throws Exception {
-        browser.write("CREATE TABLE IF NOT EXISTS tried(n)");
-        browser.pressControlEnter();
-        browser.see(".results", "Done");
-        for (String statement : List.of("BEGIN", "INSERT INTO tried VALUES(1)", "ROLLBACK")) {
-            browser.write(statement);
-            browser.pressControlEnter();
-            browser.see(".results", statement.startsWith("INSERT") ? "1 row changed" : "Done");
-            if (!statement.equals("ROLLBACK")) {
-                browser.see(".open", "In a transaction");
-            }
-        }
-        await().untilAsserted(() -> assertThat(browser.texts(".open")).containsExactly(""));
-        assertThat(cluster.http(1).rows("SELECT * FROM tried")).isEmpty();
     }
 
     @Test
@@ -226,41 +218,6 @@ class ConsoleSqlTests extends ConsoleCluster {
             browser.see(".wrong", wrong.get(1));
             run("SELECT 'next'", "1 row");
         }
-    }
-
-    @Test
-    void aSavepointIsATransactionToo() throws Exception {
-        make("DROP TABLE IF EXISTS saved", "CREATE TABLE saved(n)");
-        run("SAVEPOINT here");
-        browser.see(".open", "In a transaction");
-        run("INSERT INTO saved VALUES(1)", "1 row changed");
-        run("ROLLBACK TO here", "Done");
-        run("INSERT INTO saved VALUES(2)", "1 row changed");
-        run("RELEASE here", "Done");
-        await().untilAsserted(() -> assertThat(browser.texts(".open")).containsExactly(""));
-        assertThat(cluster.http(1).rows("SELECT n FROM saved")).containsExactly("2");
-    }
-
-    @Test
-    void whoReadsManyRowsStaysInTheTransaction() throws Exception {
-        make("DROP TABLE IF EXISTS read", "CREATE TABLE read(n)");
-        run("BEGIN", "Done");
-        run("INSERT INTO read VALUES(1)", "1 row changed");
-        run(NUMBERS.formatted(3000) + " SELECT i FROM n", "1,000 rows, and more");
-        run("COMMIT", "Done");
-        assertThat(cluster.http(1).rows("SELECT n FROM read")).containsExactly("1");
-    }
-
-    @Test
-    void whoCancelsAStatementIsToldWhatBecameOfTheTransaction() throws Exception {
-        make("DROP TABLE IF EXISTS cancelled", "CREATE TABLE cancelled(n)");
-        run("BEGIN", "Done");
-        run("INSERT INTO cancelled VALUES(1)", "1 row changed");
-        run(NUMBERS.formatted(5_000_000_000L) + " SELECT count(*) FROM n");
-        browser.press("Cancel");
-        browser.see(".results", "The transaction was rolled back");
-        run("INSERT INTO cancelled VALUES(2)", "1 row changed");
-        assertThat(cluster.http(1).rows("SELECT n FROM cancelled")).containsExactly("2");
     }
 
     @Test
@@ -305,7 +262,9 @@ class ConsoleSqlTests extends ConsoleCluster {
                 List.of("VALUES('2026-01-01', 1)", "VALUES('a', 1), ('b', 2)", "VALUES(1, 'a'), (2, 'b')")) {
             run(other, " row");
             browser.see(".answer table");
-            assertThat(browser.texts(".tools button")).as(other).containsExactly("Download", "CSV", "JSON", "Markdown");
+            assertThat(browser.texts(".tools button:not([hidden])"))
+                    .as(other)
+                    .containsExactly("Download", "CSV", "JSON", "Markdown");
         }
     }
 

@@ -7,6 +7,7 @@ import io.lightraft.LongRunning;
 import io.lightraft.cluster.fixture.ConsoleCluster;
 import io.lightraft.cluster.fixture.HttpSql;
 import io.lightraft.cluster.fixture.LocalCluster;
+import io.lightraft.cluster.fixture.NcClient;
 import io.lightraft.cluster.fixture.WriteLoad;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -150,6 +151,118 @@ class ConsoleTests extends ConsoleCluster {
         browser.see("dialog", "Imported 1 row into prices.");
         browser.see(".detail td.number", "1.234");
         browser.assertNothingViolatedThePolicy();
+    }
+
+    private static void startImport(Path file) {
+        page("tables");
+        browser.press("Import a file");
+        browser.see("#import-file").sendKeys(file.toString());
+        browser.see("dialog button.primary").click();
+    }
+
+    @Test
+    void theErrorOfAnImportIsInTheWindow(@TempDir Path folder) throws Exception {
+        browser.resize(1280, 600);
+        startImport(Files.writeString(folder.resolve("unclear.csv"), "a;b\nx;1,234\n"));
+        browser.see("dialog .problem", "--decimal");
+
+        assertThat(browser.evaluate("(box => document.elementFromPoint(box.left + 5, box.bottom - 5)?.className)"
+                        + "(document.querySelector('dialog .problem').getBoundingClientRect())"))
+                .isEqualTo("problem");
+    }
+
+    @Test
+    void aCancelledImportImportsNothing(@TempDir Path folder) throws Exception {
+        browser.limitUploads(50_000);
+        try {
+            startImport(Files.writeString(folder.resolve("unwanted.csv"), "name\n" + "plum\n".repeat(1_000_000)));
+            browser.press("Cancel");
+            browser.see("dialog", "The import was cancelled. Nothing was imported.");
+        } finally {
+            browser.limitUploads(-1);
+        }
+
+        assertThat(cluster.http(0).rows("SELECT 1 FROM sqlite_schema WHERE name = 'unwanted'"))
+                .isEmpty();
+    }
+
+    @Test
+    void aLateCancelTellsWhetherTheRowsHaveArrived(@TempDir Path folder) throws Exception {
+        cluster.http(0).run("CREATE TABLE late(name TEXT)");
+        try (NcClient holder = cluster.nc(0)) {
+            holder.ask("BEGIN IMMEDIATE;");
+            holder.ask("CREATE TABLE held(a);");
+            startImport(Files.writeString(folder.resolve("late.csv"), "name\nplum\n"));
+            browser.press("Cancel");
+        }
+        browser.see("dialog form:not(.busy)");
+
+        boolean hasArrived = !cluster.http(0).rows("SELECT name FROM late").isEmpty();
+        browser.see("dialog", hasArrived ? "It was too late to cancel. Imported 1 row" : "Nothing was imported.");
+    }
+
+    @Test
+    void aTableShowsItsRowsUnderTheNewNameOfAColumn() throws Exception {
+        HttpSql http = cluster.http(0);
+        http.run("CREATE TABLE renamed(id INTEGER PRIMARY KEY, colour)", "INSERT INTO renamed VALUES(1, 'red')");
+        http.run("PRAGMA watch='renamed'");
+        page("tables/renamed");
+        browser.see(".changes .live", "Live");
+
+        http.run("ALTER TABLE renamed RENAME colour TO color");
+        http.run("INSERT INTO renamed VALUES(2, 'blue')");
+
+        String rows = ".card:has(a[href^='#sql'])";
+        browser.see(rows, "2 rows");
+        assertThat(browser.texts(rows + " :is(th, td)")).containsExactly("id", "color", "1", "red", "2", "blue");
+        browser.see(".detail table.wide", "color");
+    }
+
+    @Test
+    void sequencesAreListedBesideAnyNumberOfTables() throws Exception {
+        HttpSql http = cluster.http(0);
+        for (String name : http.rows("SELECT name FROM sqlite_schema WHERE type = 'table'")) {
+            http.run("DROP TABLE \"" + name + '"');
+        }
+        http.run("CREATE TABLE ticket_seq(next_val INTEGER)");
+        for (String table : List.of("first", "second", "third")) {
+            page("tables");
+            browser.see(".sequences", "ticket_seq");
+            http.run("CREATE TABLE " + table + "(n)");
+        }
+    }
+
+    @Test
+    void theConsolesOwnQueriesAreNotAmongTheStatements() throws Exception {
+        cluster.http(0).run("CREATE TABLE IF NOT EXISTS browsed(n)");
+        page("tables/browsed");
+        browser.see(".detail", "No rows.");
+        browser.see(".changes", "not watched");
+        page("sql");
+        browser.write("SELECT n AS typed FROM browsed");
+        browser.pressControlEnter();
+        browser.see(".results", "0 rows");
+
+        await().untilAsserted(() -> assertThat(
+                        cluster.http(0).get("/admin/statements").text())
+                .contains("AS typed")
+                .doesNotContain("pragma_", "typeof(", "PRAGMA watch\""));
+    }
+
+    @Test
+    void comparesTheNodesThatAnswer() {
+        int dead = cluster.awaitLeader() == 1 ? 1 : 2;
+        cluster.stop(dead);
+        try {
+            browser.see("h1", "2 of 3 nodes agree; node " + dead + " does not answer.");
+            browser.press("Compare contents");
+            browser.see("dialog", "Left out, as it does not answer: node " + dead);
+            browser.press("Compare");
+            browser.see("dialog", "No difference was found, but node " + dead + " did not answer.");
+        } finally {
+            cluster.start(dead);
+            cluster.awaitLeader();
+        }
     }
 
     @Test

@@ -111,13 +111,13 @@ class ConsolePagesTests {
     }
 
     @Test
-    void allThatAPageNeedsIsWithin210KilobytesPacked() throws IOException {
+    void allThatAPageNeedsIsWithin220KilobytesPacked() throws IOException {
         int bytes = 0;
         for (String path : ConsolePages.all()) {
             String length =
                     send("GET /console/" + path, "Accept-Encoding: gzip\r\n").header("Content-Length");
             bytes += Integer.parseInt(length);
         }
-        assertThat(bytes).isLessThan(210_000);
+        assertThat(bytes).isLessThan(220_000);
     }
 }

@@ -50,7 +50,10 @@ public final class ConsolePages {
             "plan.js",
             "plot.js",
             "result.js",
-            "stream.js",
+            "editor.js",
+            "parameters.js",
+            "script.js",
+            "session.js",
             "text.js");
 
     /** The files of third-party libraries, by the names that the pages use for them. */
