@@ -4,6 +4,7 @@ import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.schema.TableDefinition;
+import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.InsertText;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlLexer;
@@ -25,10 +26,14 @@ record BulkWrite(Optional<String> probe) {
 
     /** Whether the text of a write fits. */
     static boolean mayBe(String sql, SqlHead head) {
-        return (!head.inserts() || selectsRows(InsertText.of(sql))) && !resolvesConflicts(sql) && !returnsRows(sql);
+        return (!head.inserts() || selectsRows(sql)) && !resolvesConflicts(sql) && !returnsRows(sql);
     }
 
-    private static boolean selectsRows(InsertText insert) {
+    private static boolean selectsRows(String sql) {
+        if (!AsciiCase.contains(sql, "select")) {
+            return false; // without parsing each statement of a dump
+        }
+        InsertText insert = InsertText.of(sql);
         return insert.values().isEmpty() && !insert.oneRow();
     }
 
@@ -57,7 +62,6 @@ record BulkWrite(Optional<String> probe) {
     }
 
     private static boolean resolvesConflicts(String sql) {
-        return SqlLexer.tokens(sql).stream()
-                .anyMatch(token -> CONFLICT_WORDS.stream().anyMatch(token::isWord));
+        return SqlLexer.tokens(sql).stream().anyMatch(token -> token.isAnyWord(CONFLICT_WORDS));
     }
 }

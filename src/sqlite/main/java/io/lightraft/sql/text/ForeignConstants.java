@@ -47,7 +47,7 @@ final class ForeignConstants {
     private void readNext() {
         int start = at;
         char first = sql.charAt(at);
-        if (sql.startsWith("--", at) || sql.startsWith("/*", at)) {
+        if ((first == '-' && sql.startsWith("--", at)) || (first == '/' && sql.startsWith("/*", at))) {
             at = first == '-' ? after("\n", at) : endOfComment();
             output.append(' ');
             return;
@@ -106,14 +106,15 @@ final class ForeignConstants {
 
     /** Skips a text in dollar quotes or {@code E'…'}, if one begins here. */
     private boolean skipForeignText() {
-        if (sql.regionMatches(true, at, "E'", 0, 2)) {
+        char first = sql.charAt(at);
+        if ((first == 'E' || first == 'e') && sql.startsWith("'", at + 1)) {
             at += 2;
             while (at < sql.length() && (sql.charAt(at) != '\'' || sql.startsWith("''", at))) {
                 at += sql.charAt(at) == '\\' || sql.charAt(at) == '\'' ? 2 : 1;
             }
             at = Math.min(at + 1, sql.length());
             return true;
-        } else if (sql.charAt(at) != '$') {
+        } else if (first != '$') {
             return false;
         }
         Matcher quote = DOLLAR_QUOTE.matcher(sql).region(at, sql.length());

@@ -34,12 +34,12 @@ final class QuotedNames {
     QuotedNames(String sql, Predicate<String> isInSchema) {
         this.sql = sql;
         this.isInSchema = isInSchema;
-        mayHaveAliases = SqlLexer.tokens(sql, 0, 1).stream()
-                .anyMatch(first -> WITH_ALIASES.stream().anyMatch(first::isWord));
+        Token first = new SqlLexer(sql).next();
+        mayHaveAliases = first != null && first.isAnyWord(WITH_ALIASES);
     }
 
     private static boolean precedesAnyName(Token token) {
-        return BEFORE_ANY_NAME.stream().anyMatch(token::isWord);
+        return token.isAnyWord(BEFORE_ANY_NAME);
     }
 
     /** Whether a text in single quotes is a name. The keyword alone doesn't say so, as in {@code trim(FROM 'a')}. */
@@ -123,6 +123,6 @@ final class QuotedNames {
                 || qualifiesOrIsCalled
                 || before.isOther('.')
                 || precedesAnyName(before)
-                || BEFORE_NAME.stream().anyMatch(before::isWord);
+                || before.isAnyWord(BEFORE_NAME);
     }
 }

@@ -54,6 +54,14 @@ final class Repetitions {
             this.form = form;
         }
 
+        /** Begins another list at the end of the shape. */
+        void restart() {
+            kept.clear();
+            separators = 0;
+            separatorStart = shape.length();
+            start = shape.length();
+        }
+
         void beforeSeparator() {
             if (++separators % form.width == 0) {
                 end();
@@ -85,9 +93,9 @@ final class Repetitions {
         Elements list;
 
         boolean hasRows;
-        Elements alternatives = new Elements(Form.SET);
+        final Elements alternatives = new Elements(Form.SET);
         /** A sequence, as BETWEEN has an AND too. */
-        Elements conditions = new Elements(Form.SEQUENCE);
+        final Elements conditions = new Elements(Form.SEQUENCE);
 
         void endCondition() {
             if (conditions.separators > 0) {
@@ -116,7 +124,12 @@ final class Repetitions {
     }
 
     boolean isInList() {
-        return levels.stream().anyMatch(level -> level.list != null);
+        for (Level level : levels) {
+            if (level.list != null) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Call it before a token is appended. */
@@ -160,10 +173,10 @@ final class Repetitions {
             level.conditions.afterSeparator();
         } else if (token.isWord("OR")) {
             level.alternatives.afterSeparator();
-            level.conditions = new Elements(Form.SEQUENCE);
+            level.conditions.restart();
         } else if (separatesConditions(token)) {
-            level.alternatives = new Elements(Form.SET);
-            level.conditions = new Elements(Form.SEQUENCE);
+            level.alternatives.restart();
+            level.conditions.restart();
             if (token.isOther(',') && level.list != null) {
                 level.list.afterSeparator();
             }
@@ -181,9 +194,6 @@ final class Repetitions {
     }
 
     private static boolean separatesConditions(Token token) {
-        return token.isOther(',')
-                || token.kind() == Token.Kind.SEMICOLON
-                || (token.kind() == Token.Kind.WORD
-                        && BETWEEN_CONDITIONS.stream().anyMatch(token::isWord));
+        return token.isOther(',') || token.kind() == Token.Kind.SEMICOLON || token.isAnyWord(BETWEEN_CONDITIONS);
     }
 }

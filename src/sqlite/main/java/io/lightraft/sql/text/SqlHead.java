@@ -24,11 +24,30 @@ public record SqlHead(String verb, String word, @Nullable String table, boolean 
     /** How the names of the query planner's tables begin. */
     private static final String STATISTICS = "sqlite_stat";
 
+    /** A client can send a name of megabytes, which must not stay in memory. */
+    private static final int MAX_SHARED_CHARS = 200;
+
+    /** Recent words by their hashes. Threads may overwrite each other's, which only costs a copy. */
+    private static final @Nullable String[] RECENT_WORDS = new String[256];
+
     /** Shares the words, which otherwise take most of the memory of a script of short statements. */
     public SqlHead {
-        verb = verb.intern();
-        word = word.intern();
-        table = table == null ? null : table.intern();
+        verb = shared(verb);
+        word = shared(word);
+        table = table == null ? null : shared(table);
+    }
+
+    /** Returns an equal word that other heads have. {@link String#intern} takes longer than reading a whole head. */
+    private static String shared(String text) {
+        int slot = text.hashCode() & (RECENT_WORDS.length - 1);
+        String recent = RECENT_WORDS[slot];
+        if (recent != null && recent.equals(text)) {
+            return recent;
+        }
+        if (text.length() <= MAX_SHARED_CHARS) {
+            RECENT_WORDS[slot] = text;
+        }
+        return text;
     }
 
     public static SqlHead of(String sql) {

@@ -66,8 +66,12 @@ public final class StatementScanner implements StatementEnd {
         List<String> statements = new ArrayList<>();
         StatementScanner scanner = new StatementScanner();
         int start = 0;
+        int lastSemicolon = text.lastIndexOf(';');
         for (int i = 0; i < text.length(); i++) {
             boolean ends = scanner.endsAt(text.charAt(i));
+            if (i > lastSemicolon && scanner.begun) {
+                break; // the rest is one statement
+            }
             if (ends && scanner.hasBegun()) {
                 statements.add(text.substring(start, i).strip());
             }

@@ -3,7 +3,6 @@ package io.lightraft.sql.text;
 import io.lightraft.sql.text.Token.Kind;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -159,7 +158,7 @@ public record StatementShape(String sql, boolean whole) {
                 }
             } else if (token.isWord("BY")) {
                 byDepth = depth;
-            } else if (byDepth != OUTSIDE && AFTER_BY.stream().anyMatch(token::isWord)) {
+            } else if (byDepth != OUTSIDE && token.isAnyWord(AFTER_BY)) {
                 byDepth = OUTSIDE;
             }
         }
@@ -169,7 +168,7 @@ public record StatementShape(String sql, boolean whole) {
                 case STRING -> afterDistinctFrom || !names.isName(token, before);
                 case QUOTED -> !names.isName(token);
                 case PARAMETER -> !isCast(token); // a longer list renumbers all that follow it
-                case WORD -> CONSTANT_WORDS.stream().anyMatch(token::isWord) && beginsListedValue();
+                case WORD -> token.isAnyWord(CONSTANT_WORDS) && beginsListedValue();
                 case OTHER -> (isNumber(token) && !isColumnNumber(token)) || isBlob(token);
                 case SEMICOLON -> false;
             };
@@ -207,7 +206,8 @@ public record StatementShape(String sql, boolean whole) {
                     || next.kind() == Kind.SEMICOLON
                     || next.isOther(',')
                     || next.isOther(')')
-                    || Stream.concat(AFTER_TERM.stream(), AFTER_BY.stream()).anyMatch(next::isWord);
+                    || next.isAnyWord(AFTER_TERM)
+                    || next.isAnyWord(AFTER_BY);
             return endsTerm
                     && text.substring(number.start(), number.end()).chars().allMatch(Character::isDigit);
         }

@@ -1,5 +1,7 @@
 package io.lightraft.sql.text;
 
+import java.util.List;
+
 /**
  * A piece of SQL text.
  *
@@ -47,6 +49,15 @@ public record Token(Kind kind, String source, int start, int end) {
 
     public boolean isWord(String keyword) {
         return kind == Kind.WORD && end - start == keyword.length() && startsWith(keyword);
+    }
+
+    public boolean isAnyWord(List<String> keywords) {
+        for (int i = 0; kind == Kind.WORD && i < keywords.size(); i++) {
+            if (isWord(keywords.get(i))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     public boolean isOther(char c) {

@@ -2,6 +2,7 @@ package io.lightraft.sql.text;
 
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -61,11 +62,12 @@ public record TransactionControl(Kind kind, String text) {
     /** More than any control statement has. */
     private static final int MAX_TOKENS = 32;
 
-    private static final Pattern FIRST_WORDS = Pattern.compile("BEGIN|COMMIT|END|ROLLBACK|SAVEPOINT|RELEASE|SET|RENEW");
+    private static final Set<String> FIRST_WORDS =
+            Set.of("BEGIN", "COMMIT", "END", "ROLLBACK", "SAVEPOINT", "RELEASE", "SET", "RENEW");
 
     public static TransactionControl parse(String sql) {
         Token first = new SqlLexer(sql).next();
-        if (first == null || !FIRST_WORDS.matcher(upperCase(first)).matches()) {
+        if (first == null || !FIRST_WORDS.contains(upperCase(first))) {
             return NOTHING; // without reading the rest, which may be long
         }
         Token[] tokens = SqlLexer.tokens(sql).stream()

@@ -110,9 +110,12 @@ public record WrittenSql(Author author, String text, String sent) {
 
     /** Returns the shape to ask for a query plan, if that of the text won't do. */
     public Optional<String> translatedShape(Predicate<String> isInSchema) {
+        if (author == Author.STEP || text.equals(sent)) {
+            return Optional.empty();
+        }
         String verb = SqlHead.of(text).verb();
         boolean isItself = verb.isEmpty() || verb.equals(SqlHead.of(sent).verb());
-        return author != Author.STEP && isItself && !text.equals(sent)
+        return isItself
                 ? Optional.of(StatementShape.ofText(sent, /* isCut= */ false, isInSchema))
                         .filter(StatementShape::whole)
                         .map(StatementShape::sql)
