@@ -73,7 +73,11 @@ public final class CellText {
         if (real == 0 || Double.isNaN(real)) {
             return real == 0 ? "0.0" : "NULL";
         }
-        BigDecimal decimal = new BigDecimal(NumberOutput.toString(real, true)).stripTrailingZeros();
+        String shortest = NumberOutput.toString(real, true);
+        if (shortest.indexOf('E') < 0) {
+            return shortest; // SQLite writes an exponent only where Java does
+        }
+        BigDecimal decimal = new BigDecimal(shortest).stripTrailingZeros();
         double size = Math.abs(real);
         if (size >= PLAIN_REAL_MIN && size < PLAIN_REAL_MAX) {
             return decimal.setScale(Math.max(1, decimal.scale())).toPlainString();

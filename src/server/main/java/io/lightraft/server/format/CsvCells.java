@@ -26,6 +26,7 @@ final class CsvCells {
     private static final Pattern DETECTED_SEPARATOR = Pattern.compile("[,;|]");
 
     private final String separator;
+    private final boolean isTabSeparated;
     private final String nullValue;
     private final boolean spreadsheet;
     private final boolean exact;
@@ -38,6 +39,7 @@ final class CsvCells {
      */
     CsvCells(String separator, String nullValue, OutputMode mode, boolean exact) {
         this.separator = separator;
+        this.isTabSeparated = separator.equals("\t");
         this.nullValue = nullValue;
         this.spreadsheet = mode == OutputMode.EXCEL;
         this.exact = exact;
@@ -69,12 +71,21 @@ final class CsvCells {
 
     /** A spreadsheet that expects another separator doesn't see where the field begins, and so ignores its quotes. */
     private String withInnerFormulasProtected(String text) {
-        return INNER_FORMULA.matcher(text).replaceAll(match -> protectedSeparator(match.group()));
+        for (int i = 0; i < text.length(); i++) {
+            if (isSeparatorOrControl(text.charAt(i))) {
+                return INNER_FORMULA.matcher(text).replaceAll(match -> protectedSeparator(match.group()));
+            }
+        }
+        return text;
+    }
+
+    private static boolean isSeparatorOrControl(char c) {
+        return c < ' ' || c == ',' || c == ';';
     }
 
     /** Adds an apostrophe, except after the file's own separator if that is no tab. */
     private String protectedSeparator(String inner) {
-        boolean isSafe = inner.equals(separator) && !separator.equals("\t");
+        boolean isSafe = inner.equals(separator) && !isTabSeparated;
         return isSafe ? inner : inner + "'";
     }
 
@@ -97,16 +108,21 @@ final class CsvCells {
      * that an import would take for escaped.
      */
     private boolean needsQuotes(String text) {
-        if (text.isEmpty() || text.startsWith(" ") || text.endsWith(" ") || text.contains(separator)) {
+        int length = text.length();
+        if (length == 0 || separator.isEmpty() || text.charAt(0) == ' ' || text.charAt(length - 1) == ' ') {
             return true;
         }
-        String special = separator.equals("\t") ? "\"" : "\",;";
-        for (int i = 0; i < text.length(); i++) {
-            if (text.charAt(i) < ' ' || special.indexOf(text.charAt(i)) >= 0) {
+        char separatorStart = separator.charAt(0);
+        boolean hasBackslash = false;
+        for (int i = 0; i < length; i++) {
+            char c = text.charAt(i);
+            boolean isGuessed = isTabSeparated ? c < ' ' : isSeparatorOrControl(c);
+            if (isGuessed || c == '"' || (c == separatorStart && text.startsWith(separator, i))) {
                 return true;
             }
+            hasBackslash |= c == '\\';
         }
-        return text.equals(BackslashEscapes.NULL) || BackslashEscapes.in(text) == BackslashEscapes.POSSIBLE;
+        return hasBackslash && BackslashEscapes.in(text) == BackslashEscapes.POSSIBLE;
     }
 
     private static String inQuotes(String text) {

@@ -10,15 +10,26 @@ import org.jspecify.annotations.Nullable;
 /** Writes the formats in which a row is its cells with fixed text before, between and after them. */
 final class TextRows implements RowWriter {
 
+    private static final int USUAL_CHARS = 128;
+
     record Layout(String before, String between, String after, Function<@Nullable Object, String> cell) {
 
         void write(Writer out, @Nullable Object[] values) throws IOException {
-            out.write(before);
+            // Each call of a Writer takes a lock, so short cells are joined first.
+            StringBuilder line = new StringBuilder(USUAL_CHARS).append(before);
             for (int i = 0; i < values.length; i++) {
-                out.write(i == 0 ? "" : between);
-                out.write(cell.apply(values[i]));
+                if (i > 0) {
+                    line.append(between);
+                }
+                String text = cell.apply(values[i]);
+                if (text.length() <= USUAL_CHARS) {
+                    line.append(text);
+                } else {
+                    out.append(line).write(text);
+                    line.setLength(0);
+                }
             }
-            out.write(after);
+            out.write(line.append(after).toString());
         }
     }
 
