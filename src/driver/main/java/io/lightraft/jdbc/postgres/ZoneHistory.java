@@ -13,8 +13,10 @@ import java.time.zone.ZoneOffsetTransitionRule;
 import java.time.zone.ZoneRules;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.StringJoiner;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The offsets of a time zone, from this JVM's zone data. They are sent to the nodes, whose own data may differ.
@@ -30,6 +32,9 @@ record ZoneHistory(ZoneOffset first, boolean isComplete, List<ZoneOffsetTransiti
 
     /** Far more than the clocks of a client and a node differ. */
     private static final Duration RECENT = Duration.ofDays(366);
+
+    /** Reading one takes longer than preparing a row of a batch, each of which may need it. */
+    private static final Map<ZoneId, ZoneHistory> KNOWN = new ConcurrentHashMap<>();
 
     /** A change so many seconds after midnight in UTC, on the first such weekday from a day on. */
     record Yearly(MonthDay day, DayOfWeek weekday, long second, ZoneOffset before, ZoneOffset after) {
@@ -47,6 +52,10 @@ record ZoneHistory(ZoneOffset first, boolean isComplete, List<ZoneOffsetTransiti
     }
 
     static ZoneHistory of(ZoneId zone) {
+        return KNOWN.computeIfAbsent(zone, ZoneHistory::read);
+    }
+
+    private static ZoneHistory read(ZoneId zone) {
         ZoneRules rules = zone.getRules();
         List<ZoneOffsetTransition> changes = rules.getTransitions();
         return new ZoneHistory(
