@@ -123,7 +123,7 @@ final class Clauses {
     }
 
     private void list(Star star, List<Names.Listed> columns) throws SQLException {
-        List<String> list = columns.stream().map(Names.Listed::sql).toList();
+        List<String> list = columns.stream().map(Clauses::item).toList();
         if (columns.stream().anyMatch(listed -> listed.column().name().isEmpty())
                 || Set.copyOf(list).size() < list.size()) {
             throw new Refusal(
@@ -131,6 +131,11 @@ final class Clauses {
         } else if (!list.isEmpty()) {
             out.replace(star, String.join(", ", list));
         }
+    }
+
+    /** SQLite computes the shared column of a FULL JOIN, and so would label it with its quotes. */
+    private static String item(Names.Listed column) {
+        return column.table().isEmpty() ? column.sql() + " AS " + column.sql() : column.sql();
     }
 
     /** PostgreSQL names a column after its function, and SQLite after its text. A map of a row would lose one of two alike. */

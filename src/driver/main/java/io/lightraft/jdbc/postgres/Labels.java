@@ -140,10 +140,14 @@ final class Labels {
                     && item.value() instanceof Reference column
                     && out.sql(item).equals(tree.source(item))) {
                 String label = of(column.name(), tree);
-                if (binding.names()
-                        .resolve(column)
-                        .filter(found -> !found.name().equals(label))
-                        .isPresent()) {
+                // SQLite computes the shared column of a FULL JOIN, and labels it with its text.
+                boolean mayBeComputed =
+                        !tree.source(column).equals(label) && binding.names().isAmbiguous(column);
+                if (mayBeComputed
+                        || binding.names()
+                                .resolve(column)
+                                .filter(found -> !found.name().equals(label))
+                                .isPresent()) {
                     out.label(item, SqlNames.quote(label));
                 }
             }
