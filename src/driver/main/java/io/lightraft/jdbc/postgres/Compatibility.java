@@ -9,17 +9,9 @@ import io.lightraft.jdbc.text.ParameterKind;
 import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.text.TableColumn;
 import io.lightraft.jdbc.text.TypedSql;
-import io.lightraft.jdbc.value.CalendarTime;
 import io.lightraft.jdbc.value.DateTimes;
-import io.lightraft.jdbc.value.Decimals;
 import io.lightraft.jdbc.value.DeclaredType;
-import io.lightraft.jdbc.value.TimeKind;
-import io.lightraft.jdbc.value.TimeParameters;
-import io.lightraft.jdbc.value.UuidForm;
-import java.math.BigDecimal;
-import java.sql.SQLDataException;
 import java.sql.SQLException;
-import java.time.temporal.Temporal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -83,22 +75,13 @@ public final class Compatibility {
     }
 
     /**
-     * See the fields of {@link DataStatement}.
+     * What the pass has made of a statement.
      *
      * @param assumed the {@link AssumedSchema#comment} and the {@link ZoneComment}
      * @param sent the statement with those comments
      */
     private record Rewritten(
-            TypedSql statement,
-            String assumed,
-            TypedSql sent,
-            Set<Integer> typedParameters,
-            Set<Integer> exactParameters,
-            Set<Integer> jsonParameters,
-            Set<Integer> textParameters,
-            Map<Integer, DataType> castParameters,
-            Map<Integer, DataType> expectedParameters,
-            RepeatedKeys keys) {}
+            TypedSql statement, String assumed, TypedSql sent, ParameterUses parameters, RepeatedKeys keys) {}
 
     /** What a {@link Rewritten} depends on, besides the schema. */
     private record Rewriting(String sql, DataStatement.Settings settings, DataStatement.Use use)
@@ -135,16 +118,7 @@ public final class Compatibility {
                                         settings.dateTimes().session()))
                         .strip();
                 return new Rewritten(
-                        typed,
-                        assumed,
-                        typed.assuming(assumed),
-                        Set.copyOf(statement.typedParameters),
-                        Set.copyOf(binding.get().types().exactParameters),
-                        Set.copyOf(statement.jsonParameters),
-                        Set.copyOf(statement.textParameters),
-                        Map.copyOf(statement.castParameters),
-                        Map.copyOf(statement.expectedParameters),
-                        statement.upsertedKeys());
+                        typed, assumed, typed.assuming(assumed), statement.parameterUses(), statement.upsertedKeys());
             } catch (Refusal refusal) {
                 throw refusal.within(sql);
             }
@@ -231,66 +205,24 @@ public final class Compatibility {
         Optional<Catalogs> catalogs = Catalogs.readBy(data, variables.searchPath());
         String rows = catalogs.map(Catalogs::query).orElse(data.text());
         List<ParameterKind> givenKinds = kinds.with(Map.of());
-        Map<Integer, DataType> parameterTypes = new HashMap<>();
+        ParameterTypes needed = ParameterTypes.NONE;
         Rewritten usual;
         try {
-            usual = cache.derive(rewriting(rows, ParameterTypes.NONE, givenKinds), query);
+            usual = cache.derive(rewriting(rows, needed, givenKinds), query);
         } catch (Refusal refusal) { // it may lack only the type of a parameter
-            for (int number = 1; number <= sql.parameterCount(Dialect.POSTGRESQL); number++) {
-                int given = number;
-                DataType.ofValue(values.apply(given)).ifPresent(type -> parameterTypes.put(given, type));
-            }
-            if (parameterTypes.isEmpty()) {
+            needed = ParameterTypes.ofAll(values, sql.parameterCount(Dialect.POSTGRESQL));
+            if (needed.equals(ParameterTypes.NONE)) {
                 throw refusal;
             }
-            usual = cache.derive(rewriting(rows, new ParameterTypes(parameterTypes, Map.of()), givenKinds), query);
+            usual = cache.derive(rewriting(rows, needed, givenKinds), query);
         }
-        for (Map.Entry<Integer, DataType> expected : usual.expectedParameters.entrySet()) {
-            Literals.requireOfParameter(values.apply(expected.getKey()), expected.getValue());
-        }
+        usual.parameters.check(values);
         usual.keys.refuse(values);
-        Map<Integer, Object> castValues = new HashMap<>();
-        for (Map.Entry<Integer, DataType> cast : usual.castParameters.entrySet()) {
-            castValue(values.apply(cast.getKey()), cast.getValue())
-                    .ifPresent(value -> castValues.put(cast.getKey(), value));
-        }
-        Set<Integer> typed = usual.typedParameters;
-        for (int number : typed) {
-            DataType.ofValue(values.apply(number)).ifPresent(type -> parameterTypes.put(number, type));
-        }
-        for (int number : parameterTypes.keySet()) {
-            DataType type = parameterTypes.getOrDefault(number, DataType.UNKNOWN);
-            if (type.isInstant() && !castValues.containsKey(number) && values.apply(number) instanceof CalendarTime) {
-                castValue(values.apply(number), type).ifPresent(instant -> castValues.put(number, instant));
-            }
-        }
-        castValues.forEach((number, value) -> {
-            if (value instanceof Temporal && (parameterTypes.containsKey(number) || typed.contains(number))) {
-                DataType.ofValue(value).ifPresent(type -> parameterTypes.put(number, type));
-            }
-        });
-        for (int number : usual.jsonParameters) {
-            if (values.apply(number) instanceof String text && JsonTexts.spellsNoString(text)) {
-                parameterTypes.put(number, DataType.TEXT);
-            } else if (values.apply(number) instanceof Boolean) {
-                parameterTypes.put(number, DataType.BOOLEAN);
-            } else if (values.apply(number) instanceof Long || values.apply(number) instanceof Integer) {
-                parameterTypes.put(number, DataType.BIGINT);
-            }
-        }
-        Map<Integer, Integer> places = new HashMap<>();
-        for (int number : usual.exactParameters) {
-            ParameterTypes.placesOf(values.apply(number)).ifPresent(count -> places.put(number, count));
-        }
-        Map<Integer, String> texts = new HashMap<>();
-        for (int number : usual.textParameters) {
-            Optional.ofNullable(values.apply(number)).ifPresent(value -> texts.put(number, value.toString()));
-        }
-        Rewritten rewritten = parameterTypes.isEmpty() && places.isEmpty() && castValues.isEmpty() && texts.isEmpty()
+        ParameterUses.Reading reading = usual.parameters.read(values, needed, dateTimes());
+        Map<Integer, Object> castValues = reading.castValues();
+        Rewritten rewritten = reading.types().equals(ParameterTypes.NONE) && castValues.isEmpty()
                 ? usual
-                : cache.derive(
-                        rewriting(rows, new ParameterTypes(parameterTypes, places, texts), kinds.with(castValues)),
-                        query);
+                : cache.derive(rewriting(rows, reading.types(), kinds.with(castValues)), query);
         if (copy.isEmpty() && catalogs.isEmpty()) {
             return new Translated(rewritten.sent, castValues);
         }
@@ -298,35 +230,6 @@ public final class Compatibility {
         String whole = copy.map(TemporaryCopy::head).orElse("")
                 + (catalogs.isPresent() ? catalogs.get().around(translated, query) : translated);
         return new Translated(rewritten.statement.withText(whole).assuming(rewritten.assumed), castValues);
-    }
-
-    /** Returns what is sent for a value that is cast to a type, unless it is sent as it is. */
-    private Optional<Object> castValue(@Nullable Object given, DataType type) throws SQLException {
-        if (given != null && type.isSingle() && !(given instanceof Float)) {
-            Optional<BigDecimal> number = Decimals.parse(given);
-            if (number.isPresent()) {
-                Literals.requireRange(number.get().toString(), type);
-            }
-            return number.map(BigDecimal::floatValue);
-        } else if (given != null && ParameterCasts.converts(type)) {
-            return ParameterCasts.convert(given, type);
-        } else if (given != null && type.is(DataType.Kind.INTERVAL)) {
-            return Optional.of(Intervals.bound(given));
-        } else if (type.is(DataType.Kind.DATE)) {
-            return new TimeParameters(dateTimes()).besideDates(given);
-        } else if (type.isTemporal() && !type.time().equals(TimeKind.UNDECLARED)) {
-            return new TimeParameters(dateTimes()).convert(given, type.size(), type.time());
-        } else if (given instanceof String text
-                && type.is(DataType.Kind.UUID)
-                && UuidForm.parse(text).isEmpty()) {
-            throw new SQLDataException("Cannot cast " + text + " to UUID. Correct that value", "22P02");
-        } else if (given instanceof String text && type.is(DataType.Kind.ARRAY) && text.startsWith("{")) {
-            DataType element = DataType.ofElementsIn(type.limit().orElseThrow().name());
-            return element.is(DataType.Kind.UNKNOWN)
-                    ? Optional.empty()
-                    : Optional.of(ArrayFunctions.bound(text, element, new Casts(dateTimes())));
-        }
-        return given instanceof String text ? new Casts(dateTimes()).castValue(text, type) : Optional.empty();
     }
 
     /** Runs the calls of sequences in a statement that has been rewritten, and puts their results in their places. */

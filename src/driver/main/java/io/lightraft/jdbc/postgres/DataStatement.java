@@ -56,7 +56,7 @@ final class DataStatement implements DialectRules, Expressions.Context {
     /**
      * What the result depends on, besides the text and the schema.
      *
-     * @param parameterTypes those of the {@link #typedParameters} that have been given fractions or dates, by their numbers
+     * @param parameterTypes those of the {@link ParameterUses#typed} parameters that have been given fractions or dates, by their numbers
      */
     record Settings(
             DateTimes dateTimes,
@@ -93,23 +93,10 @@ final class DataStatement implements DialectRules, Expressions.Context {
     private final Ranges ranges;
     private final EnumOrder enums;
 
-    /** The parameters on whose types the SQL depends: in sums, beside dates, and in values that become integers. */
-    final Set<Integer> typedParameters = new HashSet<>();
+    private final ParameterUses parameters = new ParameterUses();
 
-    /** The parameters that become JSON, or are compared with what {@code ->>} gives. */
-    final Set<Integer> jsonParameters = new HashSet<>();
-
-    /** The parameters in WITH and in the subqueries of FROM that aren't among those yet. */
+    /** The parameters in WITH and in the subqueries of FROM that aren't {@link ParameterUses#typed} yet. */
     private final Set<Integer> namedParameters = new HashSet<>();
-
-    /** The types to which parameters are cast, also implicitly, by their numbers. */
-    final Map<Integer, DataType> castParameters = new HashMap<>();
-
-    /** The types of which the values of parameters must be, by their numbers. */
-    final Map<Integer, DataType> expectedParameters = new HashMap<>();
-
-    /** The parameters whose values are written into the SQL. */
-    final Set<Integer> textParameters = new HashSet<>();
 
     private final Map<Span, DataType> convertedInArms = new HashMap<>();
 
@@ -188,7 +175,7 @@ final class DataStatement implements DialectRules, Expressions.Context {
                     && (tree.source(parameter).equals("?")
                             || types.of(cast).is(Kind.INTERVAL))) { // a numbered one may have other uses
                 DataType type = types.of(cast);
-                castParameters.put(
+                parameters.cast.put(
                         parameter.number(),
                         type.is(Kind.ARRAY) ? DataType.arrayOf(DataType.ofElements(cast.type())) : type);
             } else if (node instanceof Binary sum
@@ -302,6 +289,12 @@ final class DataStatement implements DialectRules, Expressions.Context {
         }
     }
 
+    /** Call it when the statement has been printed. */
+    ParameterUses parameterUses() {
+        parameters.exact.addAll(types.exactParameters);
+        return parameters;
+    }
+
     RepeatedKeys upsertedKeys() {
         return RepeatedKeys.of(tree.root(), writes);
     }
@@ -374,9 +367,9 @@ final class DataStatement implements DialectRules, Expressions.Context {
     private void noteParametersOf(Syntax value) {
         for (Syntax node : tree.parameters().isEmpty() ? List.<Syntax>of() : value.insideOut(any -> true)) {
             if (node instanceof Parameter parameter) {
-                typedParameters.add(parameter.number());
+                parameters.typed.add(parameter.number());
             } else if (node instanceof Expression.Reference || node instanceof Star) {
-                typedParameters.addAll(namedParameters);
+                parameters.typed.addAll(namedParameters);
                 namedParameters.clear();
             }
         }
@@ -585,7 +578,7 @@ final class DataStatement implements DialectRules, Expressions.Context {
 
     @Override
     public Optional<String> textOf(Parameter parameter) {
-        textParameters.add(parameter.number());
+        parameters.written.add(parameter.number());
         return Optional.ofNullable(settings.parameterTypes.texts().get(parameter.number()));
     }
 
@@ -606,14 +599,14 @@ final class DataStatement implements DialectRules, Expressions.Context {
     @Override
     public void converts(Parameter parameter, DataType type) {
         if (tree.source(parameter).equals("?")) {
-            castParameters.put(parameter.number(), type);
+            parameters.cast.put(parameter.number(), type);
         }
     }
 
     @Override
     public void expects(Parameter parameter, DataType type) {
         if (!type.is(Kind.TEXT, Kind.BYTES, Kind.ARRAY)) {
-            expectedParameters.put(parameter.number(), type);
+            parameters.expected.put(parameter.number(), type);
         }
     }
 
@@ -640,13 +633,13 @@ final class DataStatement implements DialectRules, Expressions.Context {
 
     @Override
     public void becomesJson(Parameter parameter) {
-        typedParameters.add(parameter.number());
-        jsonParameters.add(parameter.number());
+        parameters.typed.add(parameter.number());
+        parameters.json.add(parameter.number());
     }
 
     @Override
     public boolean spellsNoString(Parameter parameter) {
-        jsonParameters.add(parameter.number());
+        parameters.json.add(parameter.number());
         return settings.parameterTypes.of(parameter.number()).is(Kind.TEXT);
     }
 

@@ -4,33 +4,42 @@ import io.lightraft.jdbc.postgres.DataType.Kind;
 import io.lightraft.jdbc.syntax.Expression.Cast;
 import io.lightraft.jdbc.syntax.Expression.Parameter;
 import io.lightraft.jdbc.syntax.SyntaxTree;
+import io.lightraft.jdbc.value.DateTimes;
 import io.lightraft.jdbc.value.Decimals;
 import io.lightraft.jdbc.value.DeclaredType;
+import io.lightraft.jdbc.value.TimeKind;
+import io.lightraft.jdbc.value.TimeParameters;
+import io.lightraft.jdbc.value.UuidForm;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
+import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Casts the value of a parameter to a number or a boolean when it is bound. SQL that checks and rounds any value takes
- * thousands of characters for each cast.
+ * Casts the value of a parameter in Java, when it is bound. SQL that checks and rounds any value would take thousands of
+ * characters for each cast.
  */
 final class ParameterCasts {
 
     private ParameterCasts() {}
 
-    static boolean converts(DataType type) {
+    private static boolean isNumberOrBoolean(DataType type) {
         return type.is(Kind.BOOLEAN) || (type.isNumber() && !type.isSingle());
     }
 
-    /** A numbered parameter may have other uses. A cast that SQLite has too is left to {@link Types#isSqlites}. */
+    /**
+     * Whether it casts a parameter to a number or boolean, and needs only the {@link #coercion}. A numbered parameter may
+     * have other uses. A cast that SQLite has too is left to {@link Types#isSqlites}.
+     */
     static boolean takes(Cast cast, SyntaxTree tree) {
         if (!(cast.value().bare() instanceof Parameter parameter)) {
             return false;
         }
         DataType type = DataType.of(cast.type());
-        return converts(type)
+        return isNumberOrBoolean(type)
                 && tree.source(parameter).equals("?")
                 && (!cast.isStandard() || type.is(Kind.BOOLEAN) || type.size().hasScale());
     }
@@ -45,8 +54,36 @@ final class ParameterCasts {
         return new Coercion.Computed(value -> value.map(sql -> "CAST(" + sql + " AS " + affinity + ")"));
     }
 
-    /** Returns what is sent for a value, unless that is the value itself. */
-    static Optional<Object> convert(Object given, DataType type) throws SQLException {
+    /** Returns what is sent for a value that is cast to a type, unless it is sent as it is. */
+    static Optional<Object> sentValue(@Nullable Object given, DataType type, DateTimes dateTimes) throws SQLException {
+        if (given != null && type.isSingle() && !(given instanceof Float)) {
+            Optional<BigDecimal> number = Decimals.parse(given);
+            if (number.isPresent()) {
+                Literals.requireRange(number.get().toString(), type);
+            }
+            return number.map(BigDecimal::floatValue);
+        } else if (given != null && isNumberOrBoolean(type)) {
+            return numberOrBoolean(given, type);
+        } else if (given != null && type.is(Kind.INTERVAL)) {
+            return Optional.of(Intervals.bound(given));
+        } else if (type.is(Kind.DATE)) {
+            return new TimeParameters(dateTimes).besideDates(given);
+        } else if (type.isTemporal() && !type.time().equals(TimeKind.UNDECLARED)) {
+            return new TimeParameters(dateTimes).convert(given, type.size(), type.time());
+        } else if (given instanceof String text
+                && type.is(Kind.UUID)
+                && UuidForm.parse(text).isEmpty()) {
+            throw new SQLDataException("Cannot cast " + text + " to UUID. Correct that value", "22P02");
+        } else if (given instanceof String text && type.is(Kind.ARRAY) && text.startsWith("{")) {
+            DataType element = DataType.ofElementsIn(type.limit().orElseThrow().name());
+            return element.is(Kind.UNKNOWN)
+                    ? Optional.empty()
+                    : Optional.of(ArrayFunctions.bound(text, element, new Casts(dateTimes)));
+        }
+        return given instanceof String text ? new Casts(dateTimes).castValue(text, type) : Optional.empty();
+    }
+
+    private static Optional<Object> numberOrBoolean(Object given, DataType type) throws SQLException {
         if (given instanceof Boolean) {
             return Optional.empty();
         } else if (type.is(Kind.BOOLEAN)) {

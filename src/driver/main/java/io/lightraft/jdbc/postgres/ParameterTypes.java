@@ -2,8 +2,11 @@ package io.lightraft.jdbc.postgres;
 
 import io.lightraft.jdbc.value.Decimals;
 import java.math.BigDecimal;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +28,14 @@ record ParameterTypes(Map<Integer, DataType> types, Map<Integer, Integer> places
 
     ParameterTypes(Map<Integer, DataType> types, Map<Integer, Integer> places) {
         this(types, places, Map.of());
+    }
+
+    /** Returns the types of all values, of a statement with so many parameters. */
+    static ParameterTypes ofAll(IntFunction<@Nullable Object> values, int count) {
+        Map<Integer, DataType> types = new HashMap<>();
+        IntStream.rangeClosed(1, count)
+                .forEach(number -> DataType.ofValue(values.apply(number)).ifPresent(type -> types.put(number, type)));
+        return new ParameterTypes(types, Map.of());
     }
 
     DataType of(int number) {

@@ -1,0 +1,93 @@
+package io.lightraft.jdbc.postgres;
+
+import io.lightraft.jdbc.value.CalendarTime;
+import io.lightraft.jdbc.value.DateTimes;
+import java.sql.SQLException;
+import java.time.temporal.Temporal;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the rules of a statement have asked about its parameters, by their numbers. One pass fills it. Afterwards it is
+ * only read, by each execution, to find what its values change in the SQL.
+ */
+final class ParameterUses {
+
+    /**
+     * What one execution's values mean.
+     *
+     * @param castValues what is sent in the place of the program's values
+     */
+    record Reading(ParameterTypes types, Map<Integer, Object> castValues) {}
+
+    /** Those on whose types the SQL depends: in sums, beside dates, and in values that become integers. */
+    final Set<Integer> typed = new HashSet<>();
+
+    /** Those that are computed with a decimal, so that the places of their values count. */
+    final Set<Integer> exact = new HashSet<>();
+
+    /** Those that become JSON, or are compared with what {@code ->>} gives. */
+    final Set<Integer> json = new HashSet<>();
+
+    /** Those whose values are written into the SQL. */
+    final Set<Integer> written = new HashSet<>();
+
+    /** The types to which they are cast, also implicitly. */
+    final Map<Integer, DataType> cast = new HashMap<>();
+
+    /** The types of which their values must be. */
+    final Map<Integer, DataType> expected = new HashMap<>();
+
+    void check(IntFunction<@Nullable Object> values) throws SQLException {
+        for (Map.Entry<Integer, DataType> use : expected.entrySet()) {
+            Literals.requireOfParameter(values.apply(use.getKey()), use.getValue());
+        }
+    }
+
+    /** @param known the types without which the statement was refused */
+    Reading read(IntFunction<@Nullable Object> values, ParameterTypes known, DateTimes dateTimes) throws SQLException {
+        Map<Integer, Object> castValues = new HashMap<>();
+        for (Map.Entry<Integer, DataType> use : cast.entrySet()) {
+            ParameterCasts.sentValue(values.apply(use.getKey()), use.getValue(), dateTimes)
+                    .ifPresent(value -> castValues.put(use.getKey(), value));
+        }
+        Map<Integer, DataType> types = new HashMap<>(known.types());
+        typed.forEach(number -> DataType.ofValue(values.apply(number)).ifPresent(type -> types.put(number, type)));
+        for (Map.Entry<Integer, DataType> given : types.entrySet()) {
+            int number = given.getKey();
+            if (given.getValue().isInstant()
+                    && !castValues.containsKey(number)
+                    && values.apply(number) instanceof CalendarTime time) {
+                ParameterCasts.sentValue(time, given.getValue(), dateTimes)
+                        .ifPresent(instant -> castValues.put(number, instant));
+            }
+        }
+        castValues.forEach((number, value) -> {
+            if (value instanceof Temporal && (types.containsKey(number) || typed.contains(number))) {
+                DataType.ofValue(value).ifPresent(type -> types.put(number, type));
+            }
+        });
+        json.forEach(number -> typeInJson(values.apply(number)).ifPresent(type -> types.put(number, type)));
+        Map<Integer, Integer> places = new HashMap<>();
+        exact.forEach(
+                number -> ParameterTypes.placesOf(values.apply(number)).ifPresent(count -> places.put(number, count)));
+        Map<Integer, String> texts = new HashMap<>();
+        written.forEach(number ->
+                Optional.ofNullable(values.apply(number)).ifPresent(value -> texts.put(number, value.toString())));
+        return new Reading(new ParameterTypes(types, places, texts), castValues);
+    }
+
+    private static Optional<DataType> typeInJson(@Nullable Object value) {
+        if (value instanceof String text && JsonTexts.spellsNoString(text)) {
+            return Optional.of(DataType.TEXT);
+        } else if (value instanceof Boolean) {
+            return Optional.of(DataType.BOOLEAN);
+        }
+        return value instanceof Long || value instanceof Integer ? Optional.of(DataType.BIGINT) : Optional.empty();
+    }
+}
