@@ -101,7 +101,8 @@ final class ParameterCasts {
         } else if (type.size().hasScale()) {
             cast = fitted(isFloat ? number.round(new MathContext(Decimals.DIGITS)) : number, type);
         }
-        return given instanceof Number && cast.equals(number) ? Optional.empty() : Optional.of(cast);
+        boolean isUnchanged = given instanceof Number && cast.scale() == number.scale() && cast.compareTo(number) == 0;
+        return isUnchanged ? Optional.empty() : Optional.of(cast);
     }
 
     private static BigDecimal fitted(BigDecimal number, DataType type) throws SQLException {
