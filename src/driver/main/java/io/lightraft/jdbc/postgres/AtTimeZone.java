@@ -71,6 +71,9 @@ final class AtTimeZone {
         if (!zones.storesLocalTimesOf(zone)) {
             coercion =
                     coercion.then(time -> from.isWallTime() ? zones.toInstant(time, zone) : zones.toLocal(time, zone));
+        } else if (!zones.isSessionInStorage()) {
+            // Its text stays, but a parameter beside it must not be converted for the operand's column.
+            coercion = coercion.then(time -> time.map(sql -> "(" + sql + ")"));
         }
         if (expressions.operand(name).isParameter()) { // the statement must keep it
             Coercion converted = coercion;

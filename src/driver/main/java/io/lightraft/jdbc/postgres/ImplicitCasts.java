@@ -74,6 +74,7 @@ final class ImplicitCasts {
                 expressions.context.takesType(parameter, typeOfOthers(sides).unrounded());
             }
         }
+        convertTimesInRows(sides);
         if (new TimeComparisons(expressions).align(sides, returnsFirst)
                 || (isSettled && sides.stream().noneMatch(side -> side.isLiteral(Literal.Kind.TEXT)))) {
             return;
@@ -98,6 +99,29 @@ final class ImplicitCasts {
             for (Expression side : sides) {
                 if (casts.convertsByKind(expressions.operand(side), type)) {
                     assign(side, type);
+                }
+            }
+        }
+    }
+
+    /** Gives the parameters and texts in compared rows the kind of time that the other rows have at their position. */
+    private void convertTimesInRows(List<Expression> sides) throws SQLException {
+        List<List<Expression>> rows = sides.stream()
+                .map(side -> side.bare() instanceof Expression.Row row ? row.items() : List.<Expression>of())
+                .toList();
+        int width = rows.stream().mapToInt(List::size).min().orElse(0);
+        for (int i = 0; i < width; i++) {
+            int position = i;
+            List<Expression> items = rows.stream().map(row -> row.get(position)).toList();
+            DataType type = typeOfOthers(items.stream()
+                            .filter(item -> !item.isLiteral(Literal.Kind.TEXT))
+                            .toList())
+                    .unrounded();
+            for (Expression item : type.is(Kind.TIME, Kind.TIMESTAMP) ? items : List.<Expression>of()) {
+                if (item.bare() instanceof Parameter parameter) {
+                    expressions.context.takesType(parameter, type);
+                } else if (item.isLiteral(Literal.Kind.TEXT) && casts.convertsByKind(expressions.operand(item), type)) {
+                    assign(item, type);
                 }
             }
         }

@@ -56,6 +56,16 @@ class TimeValuesAsOnPostgresTests {
     private static final List<String> TYPES =
             List.of("timestamp", "timestamptz", "timestamp(0)", "timestamptz(3)", "date", "time", "time(1)", "timetz");
 
+    private static final List<String> CONDITIONS = List.of(
+            "at = %s",
+            "at < %s",
+            "at >= %s",
+            "%s < at",
+            "at IN (%s)",
+            "at <= coalesce(%s, at)",
+            "(at, id) >= (%s, 0)",
+            "at AT TIME ZONE 'UTC' >= %s");
+
     private static SourceServer server;
 
     private interface Setter {
@@ -147,7 +157,7 @@ class TimeValuesAsOnPostgresTests {
             if (!same(what, instant, on -> firstColumn(on, insert, value.setter, result -> result.getString(1)))) {
                 onBoth("DELETE FROM t WHERE id = " + id);
             } else if (!type.equals("timetz") && !value.name.equals("OffsetTime")) { // those are compared as texts
-                String condition = oneOf(random, List.of("at = %s", "at < %s", "at >= %s", "%s < at", "at IN (%s)"));
+                String condition = oneOf(random, type.startsWith("timestamp") ? CONDITIONS : CONDITIONS.subList(0, 5));
                 String query = "SELECT id FROM " + oneOf(random, List.of("t", "t", "v")) + " WHERE "
                         + condition.formatted(value.sql) + " ORDER BY id";
                 same(
