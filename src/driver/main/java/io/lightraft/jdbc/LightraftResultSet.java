@@ -445,7 +445,7 @@ final class LightraftResultSet extends NavigableResultSet implements SelfWrapper
 
     @Override
     public @Nullable NClob getNClob(int column) throws SQLException {
-        String text = getString(column);
+        String text = value(column) instanceof byte[] bytes ? Values.text(bytes) : getString(column);
         return text == null ? null : new MemoryClob(text);
     }
 

@@ -170,10 +170,15 @@ public class LightraftDialect extends LockingDialect {
     public void contributeTypes(TypeContributions contributions, ServiceRegistry services) {
         super.contributeTypes(contributions, services);
         contributions.contributeJdbcType(BlobJdbcType.PRIMITIVE_ARRAY_BINDING);
-        contributions.contributeJdbcType(ClobJdbcType.STRING_BINDING);
+        contributions.contributeJdbcType(
+                // An imported large object is a blob, of which PostgreSQL's getString gives hexadecimal digits.
+                traits.isPostgresql() ? ClobJdbcType.STREAM_BINDING : ClobJdbcType.STRING_BINDING);
         contributions.contributeJdbcType(uuids);
         NamedEnums.contribute(contributions.getTypeConfiguration(), this);
         contributions.getTypeConfiguration().getDdlTypeRegistry().addDescriptor(uuids.columnType(this));
+        if (traits.isPostgresql() && !Version.getVersionString().startsWith("6.")) {
+            JsonArrays.contribute(contributions);
+        }
         DateTimeTypes.contribute(contributions, services, traits);
     }
 
