@@ -2,6 +2,7 @@ package io.lightraft.jdbc.value;
 
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.temporal.ChronoField;
 import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -43,7 +44,7 @@ public record TimeKind(Holds holds, OptionalInt precision) {
     private static final int LAST_YEAR = 9999;
     private static final int NANOSECONDS = 9;
 
-    /** @param limit the name of a column's limit, or "" */
+    /** Returns the kind that the name of a column's limit gives. Without a limit, that name is empty. */
     public static TimeKind ofLimit(String limit) {
         Matcher parts = LIMIT.matcher(limit);
         if (parts.matches()) {
@@ -88,7 +89,7 @@ public record TimeKind(Holds holds, OptionalInt precision) {
 
     private static LocalDateTime round(LocalDateTime time, int places, boolean halfUp) {
         int unit = (int) Math.pow(10, NANOSECONDS - places);
-        int rest = time.getNano() % unit;
+        int rest = time.get(ChronoField.NANO_OF_SECOND) % unit;
         LocalDateTime down = time.minusNanos(rest);
         LocalDateTime up = down.plusNanos(unit);
         boolean goesUp = 2L * rest > unit || (2L * rest == unit && halfUp);

@@ -4,6 +4,7 @@ import io.lightraft.sql.text.Token;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.LocalDateTime;
+import java.time.temporal.ChronoField;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,7 +34,8 @@ record TimestampLimit(boolean isWallTime, int precision) {
     }
 
     private LocalDateTime rounded(LocalDateTime time) {
-        BigDecimal fraction = BigDecimal.valueOf(time.getNano(), NANOSECONDS).setScale(precision, RoundingMode.HALF_UP);
+        BigDecimal fraction = BigDecimal.valueOf(time.get(ChronoField.NANO_OF_SECOND), NANOSECONDS)
+                .setScale(precision, RoundingMode.HALF_UP);
         return time.withNano(0).plusNanos(fraction.movePointRight(NANOSECONDS).longValueExact());
     }
 }
