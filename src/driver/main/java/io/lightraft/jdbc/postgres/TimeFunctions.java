@@ -5,6 +5,7 @@ import io.lightraft.jdbc.postgres.Types.Typed;
 import io.lightraft.jdbc.syntax.Expression.Binary;
 import io.lightraft.jdbc.syntax.Expression.Call;
 import io.lightraft.jdbc.syntax.Expression.Literal;
+import io.lightraft.jdbc.syntax.Expression.Reference;
 import io.lightraft.jdbc.syntax.Fragment;
 import io.lightraft.jdbc.text.Term;
 import java.sql.SQLException;
@@ -29,6 +30,9 @@ final class TimeFunctions {
     private static final Map<String, String> OF_OFFSET =
             Map.of("timezone", "", "timezone_hour", " / 3600", "timezone_minute", " % 3600 / 60");
 
+    private static final String INFINITE =
+            Failures.raise("22008", "An infinite time has no fields. Leave out such rows.");
+
     private TimeFunctions() {}
 
     /** Only the seconds have a fraction. */
@@ -41,15 +45,33 @@ final class TimeFunctions {
 
     /** The epoch of a timestamp is a float. */
     static Term extract(Invocation call) throws SQLException {
-        boolean isEpoch =
-                call.argument(0) instanceof Literal field && field.value().equalsIgnoreCase("epoch");
         boolean isFloat =
-                isEpoch && !call.expressions().types.of(call.argument(1)).is(Kind.INTERVAL);
-        return call.computed(isFloat ? Term.UNTYPED : Term.DECIMAL, extract -> extract.replace(field(extract)));
+                isEpoch(call) && !call.expressions().types.of(call.argument(1)).is(Kind.INTERVAL);
+        return call.computed(isFloat ? Term.UNTYPED : Term.DECIMAL, extract -> extract.replace(finiteField(extract)));
+    }
+
+    private static boolean isEpoch(Invocation call) throws SQLException {
+        return call.argument(0) instanceof Literal field && field.value().equalsIgnoreCase("epoch");
     }
 
     static void datePart(Invocation call) throws SQLException {
-        call.replace("CAST(" + field(call) + " AS REAL)");
+        call.replace("CAST(" + finiteField(call) + " AS REAL)");
+    }
+
+    /** Fails for a column that holds an infinity, of which SQLite would give NULL or 0. An index must keep its SQL. */
+    private static String finiteField(Invocation call) throws SQLException {
+        String field = field(call);
+        Expressions expressions = call.expressions();
+        if (!(call.argument(1).bare() instanceof Reference column)
+                || !expressions.types.of(column).is(Kind.DATE, Kind.TIMESTAMP)
+                || expressions.isDefinition
+                || call.mayBeIndexed()
+                || expressions.context.isIndexedAs(field)) {
+            return field;
+        }
+        String checked =
+                "CASE WHEN " + call.value(1).operand() + " GLOB '*y' THEN " + INFINITE + " ELSE " + field + " END";
+        return isEpoch(call) ? checked : "CAST(" + checked + " AS NUMERIC)"; // which keeps its affinity
     }
 
     private static String field(Invocation call) throws SQLException {

@@ -63,6 +63,8 @@ class RefusalsTests {
             CREATE TABLE u(n int CHECK (n # 2 > 0)) => syntax error in
             CREATE SCHEMA s CREATE TABLE u(n int) => a statement of its own
             ALTER TABLE t ALTER CONSTRAINT t_pkey DEFERRABLE => add it again
+            SELECT extract(year FROM due) FROM (SELECT date 'infinity' AS due) s => has no fields
+            SELECT date_part('quarter', at) FROM (SELECT timestamp '-infinity' AS at) s => has no fields
             SELECT xmax FROM t => There are no system columns
             SELECT current_user => Pass the value as a parameter
             UPDATE v SET name = 'b' => Write to its table
