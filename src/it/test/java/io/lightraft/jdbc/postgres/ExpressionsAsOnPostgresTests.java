@@ -418,6 +418,11 @@ class ExpressionsAsOnPostgresTests {
                 Connection before = release.connect(node.url + properties);
                 Connection plain = node.connect("");
                 Connection now = node.connect(properties)) {
+            if (properties.equals(OPTION)) { // in another zone than the URL's, an old timestamp column needs an ALTER
+                try (Statement statement = now.createStatement()) {
+                    statement.execute("SET TIME ZONE 'UTC'");
+                }
+            }
             now.setAutoCommit(false);
             plain.setAutoCommit(false);
             // Without the option SQLite's rules apply, and two of them may give PostgreSQL's result by accident.
@@ -501,13 +506,15 @@ class ExpressionsAsOnPostgresTests {
         softly.assertAll();
     }
 
-    /** The last release spelled numbers and booleans differently in {@code getString}. */
+    /** The last release spelled numbers, booleans and the fractions of times differently in {@code getString}. */
     private static String valueOf(ResultSet result, int column) throws SQLException {
         Object value = result.getObject(column);
         if (value instanceof BigDecimal number) {
             return shown(number);
         }
-        return value instanceof Number || value instanceof Boolean ? value.toString() : result.getString(column);
+        return value instanceof Number || value instanceof Boolean
+                ? value.toString()
+                : String.valueOf(result.getString(column)).replaceFirst("(:\\d\\d(\\.\\d*[1-9])?)\\.?0*$", "$1");
     }
 
     private static void createTables(NestedStatements statements, Connection... connections) throws SQLException {
