@@ -120,7 +120,8 @@ class SameAsH2Tests {
     void dateArithmetic() {
         values("""
                 «p.d|p.t» «+|-» «1|13|:count|p.n» «year|quarter|month|week|day»
-                p.t «+|-» «1|100|:count» «hour|minute|second|nanosecond»
+                p.t «+|-» «1|100|:count» «hour|minute|second»
+                p.t «+|-» «1000000|100000000» nanosecond
                 p.clock + 1 «second|minute|hour»
                 «p.i|p.t» + 1 day - 2 hour
                 (:time - p.t) by «year|quarter|month|day»
@@ -130,6 +131,9 @@ class SameAsH2Tests {
                 p.d - :day
                 p.shift by minute
                 """);
+        if (properties.isEmpty()) { // under postgresql-15, an interval has milliseconds
+            values("p.t «+|-» «1|100|:count» nanosecond");
+        }
         conditions("""
                 p.t «+ 1 day - 24 hour|+ 1500000 nanosecond - 1500000 nanosecond» = p.t
                 p.t + 43 day + 10 hour = :time
