@@ -19,6 +19,7 @@ final class Benchmark {
         ETCD,
         POSTGRES,
         LARGE,
+        REPORTS,
         BASELINE,
         FIRST_MINUTE
     }
@@ -77,6 +78,7 @@ final class Benchmark {
             case ETCD -> new EtcdComparison(options).measure();
             case POSTGRES -> new PostgresComparison(options).measure();
             case LARGE -> new OwnComparison(options).measureLargeDatabase();
+            case REPORTS -> new ReportsComparison(options).measure();
             case BASELINE -> new OwnComparison(options).measureBeside(Options.baselineScript());
             case FIRST_MINUTE -> new FirstMinuteComparison(options).measure(Options.jvmOptions());
         };

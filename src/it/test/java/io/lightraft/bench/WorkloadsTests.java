@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.jdbc.OneNode;
 import java.nio.file.Path;
+import java.sql.Connection;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,19 @@ class WorkloadsTests {
 
             assertThat(session.commits).isEqualTo(AppWorkload.values().length);
             application.checkSums();
+        }
+    }
+
+    @Test
+    void everyReportHasRowsWithTheRecommendedUrl() throws Exception {
+        try (OneNode node = new OneNode(directory);
+                Connection connection = node.connect(OPTION)) {
+            Report.createTables(connection);
+            Report.insertBatch(connection, 0);
+
+            for (Report report : Report.values()) {
+                assertThat(report.run(connection)).as("%s", report).isPositive();
+            }
         }
     }
 
