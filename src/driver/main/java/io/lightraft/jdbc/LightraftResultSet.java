@@ -40,6 +40,7 @@ import java.sql.Time;
 import java.sql.Timestamp;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Calendar;
 import java.util.HashMap;
 import java.util.List;
@@ -75,7 +76,11 @@ final class LightraftResultSet extends NavigableResultSet implements SelfWrapper
     private final Runnable whenClosed;
     private @Nullable Map<String, Integer> labels;
     private final Map<Integer, @Nullable Object> samples = new HashMap<>();
-    private Map<Integer, DeclaredType> computedTypes = Map.of();
+
+    /** The types of the columns, each from its first use on. */
+    private final @Nullable DeclaredType[] declaredTypes;
+
+    private final @Nullable DeclaredType[] inferredTypes;
     private boolean wasNull;
     private boolean closed;
 
@@ -101,6 +106,8 @@ final class LightraftResultSet extends NavigableResultSet implements SelfWrapper
         super(scrolls, maxRows);
         this.statement = statement;
         this.rows = rows;
+        declaredTypes = new DeclaredType[rows.columns().size()];
+        inferredTypes = new DeclaredType[declaredTypes.length];
         this.origin = origin;
         this.moments = moments;
         this.whenClosed = whenClosed;
@@ -311,13 +318,18 @@ final class LightraftResultSet extends NavigableResultSet implements SelfWrapper
         return value == null ? null : inferredType(column).decimal(value);
     }
 
-    /** Gives types to computed columns, for which SQLite reports none. */
+    /** Gives types to computed columns, for which SQLite reports none. Call it before any value is read. */
     void declare(Map<Integer, DeclaredType> byColumn) {
-        computedTypes = byColumn;
+        Arrays.setAll(declaredTypes, index -> byColumn.get(index + 1));
     }
 
     private DeclaredType inferredType(int column) throws SQLException {
-        return origin.typeOf(column, rows.columns().size(), declaredType(column));
+        DeclaredType type = inferredTypes[column - 1];
+        if (type == null) {
+            type = origin.typeOf(column, inferredTypes.length, declaredType(column));
+            inferredTypes[column - 1] = type;
+        }
+        return type;
     }
 
     private TimeResults times(int column) throws SQLException {
@@ -343,10 +355,12 @@ final class LightraftResultSet extends NavigableResultSet implements SelfWrapper
     }
 
     private DeclaredType declaredType(int column) {
-        DeclaredType computed = computedTypes.get(column);
-        return computed != null
-                ? computed
-                : DeclaredType.of(rows.columns().get(column - 1).declaredType());
+        DeclaredType type = declaredTypes[column - 1];
+        if (type == null) {
+            type = DeclaredType.of(rows.columns().get(column - 1).declaredType());
+            declaredTypes[column - 1] = type;
+        }
+        return type;
     }
 
     @Deprecated

@@ -38,6 +38,9 @@ public record TimeResults(DateTimes dateTimes, DeclaredType type) {
     private static final TimeZone UTC = TimeZone.getTimeZone("UTC");
     private static final int DATE_LENGTH = 10;
 
+    /** From this year on, a {@link Calendar} counts days as {@code java.time} does. */
+    private static final int FIRST_GREGORIAN_YEAR = 1583;
+
     /** For a value whose column is not known. */
     public static TimeResults byClass(DateTimes dateTimes) {
         return new TimeResults(dateTimes, DeclaredType.of("TEXT"));
@@ -92,6 +95,9 @@ public record TimeResults(DateTimes dateTimes, DeclaredType type) {
     }
 
     private static Timestamp legacy(OffsetDateTime time) {
+        if (time.getYear() >= FIRST_GREGORIAN_YEAR) {
+            return Timestamp.from(time.toInstant());
+        }
         return CalendarTime.showing(time.withOffsetSameInstant(ZoneOffset.UTC).toLocalDateTime(), UTC);
     }
 

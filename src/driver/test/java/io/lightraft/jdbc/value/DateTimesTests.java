@@ -42,6 +42,18 @@ class DateTimesTests {
     }
 
     @Test
+    void aTextIsReadAsJavaTimeReadsIt() throws SQLException {
+        for (String text : List.of(
+                "0001-01-01T00:00", "2024-02-29T23:59:59", "2026-12-22T10:11:12.3", "9999-12-31T01:02:03.123456789")) {
+            assertThat(TEXT.dateTime(text)).isEqualTo(LocalDateTime.parse(text));
+        }
+        assertThat(TEXT.dateTime("10:11:12.0000000019Z")).isEqualTo("1970-01-01T10:11:12.000000001");
+        for (String text : List.of("2026-02-29", "2026-13-01", "2026-01-00", "24:00:00", "10:60", "10:11:60")) {
+            assertThatThrownBy(() -> TEXT.dateTime(text), text).isInstanceOf(SQLDataException.class);
+        }
+    }
+
+    @Test
     void aMomentIsWrittenInOneZoneWhateverTypeItHas() {
         Instant instant = Instant.parse("2026-07-01T10:11:12.345Z");
         for (Object same : List.of(
