@@ -97,6 +97,11 @@ final class ArrayFunctions {
             searchedLists.addAll(List.of(list.span(), array.bare().span()));
             form = Form.IN_LIST;
             others = list.arguments();
+            if (expressions.types.of(search.left()).is(Kind.DATE, Kind.TIMESTAMP)) {
+                List<Expression> sides = new ArrayList<>(List.of(search.left()));
+                sides.addAll(others);
+                expressions.implicit.compare(search, sides, /* returnsFirst= */ false);
+            }
         } else if (array instanceof Subquery rows && !expressions.types.of(rows).is(Kind.ARRAY)) {
             expressions.implicit.lookUp(search.left(), rows);
             others = List.of(rows);

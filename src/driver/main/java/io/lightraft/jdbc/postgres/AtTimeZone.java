@@ -75,6 +75,10 @@ final class AtTimeZone {
             // Its text stays, but a parameter beside it must not be converted for the operand's column.
             coercion = coercion.then(time -> time.map(sql -> "(" + sql + ")"));
         }
+        if (coercion.equals(Coercion.UNCHANGED) && !zones.storesLocalTimesOf(zones.session())) {
+            // The text stays, but a parameter beside it must not be converted for the column.
+            coercion = new Coercion.Computed(time -> time.map(sql -> "(" + sql + ")"));
+        }
         if (expressions.operand(name).isParameter()) { // the statement must keep it
             Coercion converted = coercion;
             return new Term.Computed(

@@ -17,6 +17,7 @@ import io.lightraft.jdbc.syntax.Rewriter;
 import io.lightraft.jdbc.syntax.Span;
 import io.lightraft.jdbc.syntax.Syntax;
 import io.lightraft.jdbc.syntax.Syntax.Derived;
+import io.lightraft.jdbc.syntax.Syntax.From;
 import io.lightraft.jdbc.syntax.Syntax.Item;
 import io.lightraft.jdbc.syntax.Syntax.NamedQuery;
 import io.lightraft.jdbc.syntax.Syntax.Query;
@@ -42,6 +43,7 @@ import io.lightraft.jdbc.value.DateTimes;
 import io.lightraft.jdbc.value.TimeKind;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -98,7 +100,7 @@ final class DataStatement implements DialectRules, Expressions.Context {
     /** The parameters in WITH and in the subqueries of FROM that aren't {@link ParameterUses#typed} yet. */
     private final Set<Integer> namedParameters = new HashSet<>();
 
-    private final Map<Span, DataType> convertedInArms = new HashMap<>();
+    private final CombinedTimes combined;
 
     /** The calls that have been rewritten, with the names of their sequences. */
     private final IdentityHashMap<Call, String> sequenceCalls = new IdentityHashMap<>();
@@ -124,6 +126,9 @@ final class DataStatement implements DialectRules, Expressions.Context {
         labels = new Labels(binding, out);
         errors = new RowErrors(expressions);
         ranges = new Ranges(expressions);
+        Set<Syntax> stored = Collections.newSetFromMap(new IdentityHashMap<>());
+        writes.values.forEach(value -> stored.add(value.value()));
+        combined = new CombinedTimes(expressions, stored);
         enums = new EnumOrder(binding, out);
         for (Syntax node : tree.nodes()) {
             if (node instanceof NamedQuery || node instanceof Derived) {
@@ -147,7 +152,7 @@ final class DataStatement implements DialectRules, Expressions.Context {
                 storedQueries.put(stored.query(), stored.columns());
                 for (int i = 0; i < row.size(); i++) {
                     for (Expression value : ownValues(row.get(i), stored.query())) {
-                        if (value instanceof Literal) {
+                        if (value instanceof Literal && combined.typeFor(value).isEmpty()) {
                             storedValues.put(value, stored.columns().get(i));
                         }
                         requireKnownDate(
@@ -156,7 +161,6 @@ final class DataStatement implements DialectRules, Expressions.Context {
                 }
             }
         }
-        convertedInArms.putAll(momentsOfOtherTypes());
         labels.foldAliases();
         for (Syntax node : tree.nodes()) {
             expressions.bind(node);
@@ -187,10 +191,11 @@ final class DataStatement implements DialectRules, Expressions.Context {
                 noteParameters(call.choices());
             } else if (node instanceof Case choice && types.of(choice).is(Kind.DATE)) {
                 noteParameters(choice.results());
-            } else if (node instanceof Item item
-                    && convertedInArms.containsKey(item.value().span())) {
-                expressions.implicit.assign(
-                        item.value(), convertedInArms.getOrDefault(item.value().span(), DataType.TIMESTAMP));
+            } else if (node instanceof From from) {
+                new TimeComparisons(expressions).checkJoins(from);
+            }
+            if (node instanceof Expression value) {
+                combined.convert(value);
             }
             TableColumn column = storedValues.get(node);
             List<TableColumn> row = storedQueries.get(node);
@@ -239,8 +244,9 @@ final class DataStatement implements DialectRules, Expressions.Context {
         }
         if (isView && node instanceof Select select) {
             for (Item item : select.items()) {
-                DataType type = convertedInArms.getOrDefault(item.value().span(), types.of(item.value()));
-                TimeTypes.markInView(item.value(), type, out);
+                DataType type = combined.typeFor(item.value()).orElse(types.of(item.value()));
+                TimeTypes.markInView(
+                        item.value(), type, combined.typeFor(item.value()).isPresent(), out);
             }
         }
         labels.foldColumns(node);
@@ -252,7 +258,7 @@ final class DataStatement implements DialectRules, Expressions.Context {
             ordering.finish(query);
         } else if (node instanceof Item item
                 && item.value() instanceof Expression.Reference date
-                && convertedInArms.containsKey(date.span())) {
+                && combined.typeFor(date).isPresent()) {
             out.label(item, tree.source(date.name().span()));
         } else if (node instanceof Update update && update.from().isEmpty() && readsItsTable(update)) {
             // With FROM, SQLite computes all new values before it changes a row. Otherwise a subquery sees the changes.
@@ -297,25 +303,6 @@ final class DataStatement implements DialectRules, Expressions.Context {
 
     RepeatedKeys upsertedKeys() {
         return RepeatedKeys.of(tree.root(), writes);
-    }
-
-    /** Returns what an arm of a UNION selects where another has a timestamp of another type, with the type for both. */
-    private Map<Span, DataType> momentsOfOtherTypes() throws SQLException {
-        Map<Span, DataType> moments = new HashMap<>();
-        for (Query query : tree.all(Query.class)) {
-            for (Names.Column column : query.arms().size() > 1 ? names.columns(query) : List.<Names.Column>of()) {
-                DataType common = types.typed(column).type();
-                for (Expression value : common.is(Kind.TIMESTAMP) ? ownValues(column, query) : List.<Expression>of()) {
-                    DataType own = types.of(value);
-                    if (own.is(Kind.DATE)
-                            || (own.is(Kind.TIMESTAMP)
-                                    && own.time().holds() != common.time().holds())) {
-                        moments.put(value.span(), common);
-                    }
-                }
-            }
-        }
-        return moments;
     }
 
     /** Returns what the arms of a query themselves select for one of its columns. */

@@ -43,6 +43,9 @@ record TimeCasts(Zones zones) {
         if (from.isUndeclared() != to.isUndeclared() && !keepsEarlierConversion) {
             requireOneZone();
         }
+        if (from.isInstant() && TimeTypes.hasOffset(to)) {
+            return new Coercion.Computed(this::timeWithOffset);
+        }
         Coercion converted = crossesZones(from, to) ? acrossZones(from, to) : withinZone(from, to);
         int places = to.time().precision().orElse(TimeKind.MICROSECONDS);
         boolean losesPlaces =
@@ -79,6 +82,15 @@ record TimeCasts(Zones zones) {
             return new Coercion.Computed(instant -> zones.toDate(instant, session));
         }
         return new Coercion.Computed(instant -> zones.toLocal(instant, session)).then(withinZone(from, to));
+    }
+
+    /** The driver writes the offset of UTC as Z. */
+    private Fragment timeWithOffset(Fragment instant) throws SQLException {
+        Zone session = zones.session();
+        return Zones.let(
+                instant,
+                time -> "substr(" + zones.toLocal(time, session).sql() + ", 12) || coalesce(nullif("
+                        + zones.offset(time, session, Zone.Form.ISO).sql() + ", '+00:00'), 'Z')");
     }
 
     private static Coercion withinZone(DataType from, DataType to) {

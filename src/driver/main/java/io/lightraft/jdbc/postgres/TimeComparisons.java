@@ -1,11 +1,17 @@
 package io.lightraft.jdbc.postgres;
 
 import io.lightraft.jdbc.postgres.DataType.Kind;
+import io.lightraft.jdbc.syntax.Conversion;
 import io.lightraft.jdbc.syntax.Expression;
 import io.lightraft.jdbc.syntax.Expression.Parameter;
 import io.lightraft.jdbc.syntax.Expression.Reference;
 import io.lightraft.jdbc.syntax.Expression.Row;
 import io.lightraft.jdbc.syntax.Expression.Subquery;
+import io.lightraft.jdbc.syntax.Names;
+import io.lightraft.jdbc.syntax.Syntax;
+import io.lightraft.jdbc.syntax.Syntax.From;
+import io.lightraft.jdbc.syntax.Syntax.Join;
+import io.lightraft.jdbc.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -108,30 +114,71 @@ record TimeComparisons(Expressions expressions) {
         expressions.implicit.cast(side, type, isBesideDates ? coercion.then(ImplicitCasts.BESIDE_DATES) : coercion);
     }
 
-    /** Like {@link #align}, for {@code IN (SELECT …)}. */
+    /** Like {@link #align}, for {@code IN (SELECT …)}. Instants are compared. */
     boolean align(Expression value, Subquery rows) throws SQLException {
-        DataType own = expressions.types.of(value);
-        DataType selected = expressions.types.of(rows);
-        if (!selected.is(Kind.DATE, Kind.TIMESTAMP)) {
-            return false;
-        } else if (value.bare() instanceof Parameter parameter) {
-            expressions.context.takesType(parameter, selected.unrounded());
-            return false;
-        } else if (!own.is(Kind.DATE, Kind.TIMESTAMP)) {
-            return false;
-        }
+        List<Expression> items = value.bare() instanceof Row row ? row.items() : List.of(value);
+        List<Names.Column> columns = expressions.names.columns(rows);
         TimeCasts casts = expressions.casts.times;
-        if (own.isUndeclared() != selected.isUndeclared()) {
-            casts.requireOneZone();
+        List<Conversion> conversions = new ArrayList<>();
+        boolean hasConverted = false;
+        for (int i = 0; items.size() == columns.size() && i < items.size(); i++) {
+            DataType own = expressions.types.of(items.get(i));
+            DataType selected = expressions.types.typed(columns.get(i)).type();
+            conversions.add(Coercion.UNCHANGED);
+            if (items.get(i).bare() instanceof Parameter parameter && selected.is(Kind.DATE, Kind.TIMESTAMP)) {
+                expressions.context.takesType(parameter, selected.unrounded());
+            } else if (areInOtherZones(own, selected)) {
+                hasConverted = true;
+                if (own.isInstant()) {
+                    conversions.set(i, casts.conversion(Operand.of(selected), DataType.INSTANT));
+                } else {
+                    expressions.implicit.assign(items.get(i), DataType.INSTANT);
+                }
+            }
         }
-        if (!casts.crossesZones(own, selected)) {
+        if (!conversions.stream().allMatch(Coercion.UNCHANGED::equals)) {
+            expressions.terms.castColumns(rows.query(), conversions);
+        }
+        return hasConverted;
+    }
+
+    /** USING and NATURAL have no SQL that could be converted. */
+    void checkJoins(From from) throws SQLException {
+        List<Names.Column> earlier = new ArrayList<>();
+        boolean joinsByName = from.joins().stream()
+                .anyMatch(join -> join.isNatural() || !join.using().isEmpty());
+        for (Join join : joinsByName ? from.joins() : List.<Join>of()) {
+            List<Names.Column> own = expressions.names.columns(join.source());
+            for (Names.Column right : own) {
+                boolean isCompared = join.isNatural() || join.using().stream().anyMatch(name -> name.is(right.name()));
+                for (Names.Column left : isCompared ? earlier : List.<Names.Column>of()) {
+                    if (SqlNames.same(left.name(), right.name())) {
+                        requireOneZone(
+                                expressions.types.typed(left).type(),
+                                expressions.types.typed(right).type(),
+                                join,
+                                "Join with ON.");
+                    }
+                }
+            }
+            earlier.addAll(own);
+        }
+    }
+
+    /** Refuses a place where values of these types meet, and can't be converted. */
+    void requireOneZone(DataType one, DataType other, Syntax place, String advice) throws SQLException {
+        if (areInOtherZones(one, other)) {
+            throw expressions.refusal(place, "An instant meets a date or a timestamp without a zone here. " + advice);
+        }
+    }
+
+    /** Fails if that depends on an undeclared column. */
+    private boolean areInOtherZones(DataType one, DataType other) throws SQLException {
+        if (!one.is(Kind.DATE, Kind.TIMESTAMP) || !other.is(Kind.DATE, Kind.TIMESTAMP)) {
             return false;
-        } else if (own.isInstant()) {
-            expressions.terms.castColumns(
-                    rows.query(), List.of(casts.conversion(Operand.of(selected), DataType.INSTANT)));
-        } else {
-            expressions.implicit.assign(value, DataType.INSTANT);
+        } else if (one.isUndeclared() != other.isUndeclared()) {
+            expressions.casts.times.requireOneZone();
         }
-        return true;
+        return expressions.casts.times.crossesZones(one, other);
     }
 }

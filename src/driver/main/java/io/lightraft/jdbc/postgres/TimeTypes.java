@@ -7,6 +7,7 @@ import io.lightraft.jdbc.syntax.Expression.Cast;
 import io.lightraft.jdbc.syntax.Expression.Literal;
 import io.lightraft.jdbc.syntax.Expression.Reference;
 import io.lightraft.jdbc.syntax.Rewriter;
+import io.lightraft.jdbc.value.TimeKind;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -27,8 +28,16 @@ final class TimeTypes {
 
     /** Returns the type of a sum in which a time or an interval is added. */
     static DataType ofSum(DataType left, DataType right) {
+        if (left.is(Kind.DATE) && hasOffset(right)) {
+            return DataType.INSTANT;
+        }
         DataType moment = right.is(Kind.TIMESTAMP) ? right : left;
         return moment.is(Kind.TIMESTAMP) ? moment.unrounded() : DataType.WALL_TIME;
+    }
+
+    /** Whether it is a {@code timetz}. */
+    static boolean hasOffset(DataType type) {
+        return type.is(Kind.TIME) && type.time().holds() == TimeKind.Holds.INSTANT;
     }
 
     /** PostgreSQL's functions for timestamps take a date as an instant. */
@@ -40,11 +49,19 @@ final class TimeTypes {
     }
 
     /** Writes the type of a computed date or timestamp into a view, whose SQL would not show it. It changes no value. */
-    static void markInView(Expression value, DataType type, Rewriter out) throws SQLException {
+    static void markInView(Expression value, DataType type, boolean isConverted, Rewriter out) throws SQLException {
         boolean showsType = value.bare() instanceof Reference
                 || (value.bare() instanceof Call call && call.function().matches("MIN|MAX"));
-        if (!showsType && type.is(Kind.DATE, Kind.TIMESTAMP) && !type.isUndeclared()) {
-            out.wrap(value, "coalesce(", ", CAST(NULL AS " + type.declared() + (type.isInstant() ? "TZ" : "") + "))");
+        if ((isConverted || !showsType) && type.is(Kind.DATE, Kind.TIMESTAMP) && !type.isUndeclared()) {
+            // The forms of columns must not take the result of a conversion for the column that it came from.
+            boolean onlyChooses = !isConverted
+                    && value.all(Expression.class).stream()
+                            .allMatch(part -> part instanceof Reference
+                                    || part instanceof Literal
+                                    || (part instanceof Call call
+                                            && !call.choices().isEmpty()));
+            String mark = ", CAST(NULL AS " + type.declared() + (type.isInstant() ? "TZ" : "") + "))";
+            out.wrap(value, "coalesce((", (onlyChooses ? ")" : ") || ''") + mark);
         }
     }
 

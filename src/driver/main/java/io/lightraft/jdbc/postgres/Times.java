@@ -3,6 +3,7 @@ package io.lightraft.jdbc.postgres;
 import io.lightraft.jdbc.postgres.DataType.Kind;
 import io.lightraft.jdbc.syntax.Fragment;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Optional;
 
 /** Date arithmetic, in the forms in which the driver writes dates and times. */
@@ -84,6 +85,10 @@ final class Times {
             return interval.isPresent() ? plus(left, interval.get().signed(operator), casts) : Optional.empty();
         } else if (!left.type().is(Kind.DATE)) {
             return Optional.empty();
+        } else if (isSum && TimeTypes.hasOffset(right.type())) {
+            Fragment utc = Fragment.fill(
+                    "strftime(" + FORMAT + ", $1 || ' ' || $2)", List.of(left.fragment(), right.fragment()));
+            return Optional.of(casts.zones().fromUtc(utc).sql());
         } else if (isSum && right.type().is(Kind.TIME)) {
             return Optional.of("(" + left.operand() + " || ' ' || " + right.operand() + ")");
         } else if (right.type().is(Kind.INTEGER)

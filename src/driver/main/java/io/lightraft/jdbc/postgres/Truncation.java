@@ -142,7 +142,13 @@ record Truncation(Invocation call, Optional<Unit> unit, Zone zone) {
     }
 
     private Fragment ofDay(Fragment instant) throws SQLException {
-        return zones().toInstant(local(zones().toDate(instant, zone), each -> each.quick), zone);
+        Fragment day = zones().toDate(instant, zone);
+        if (unit.filter(large -> large.compareTo(Unit.MONTH) >= 0)
+                .isPresent()) { // most days are in one month everywhere
+            day = day.map(local ->
+                    "iif(substr(%1$s, 9, 2) BETWEEN '02' AND '27', %1$s, %2$s)".formatted(instant.sql(), local));
+        }
+        return zones().toInstant(local(day, each -> each.quick), zone);
     }
 
     private Fragment withSameOffset(Fragment instant) throws SQLException {

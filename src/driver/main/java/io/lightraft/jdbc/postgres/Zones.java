@@ -199,15 +199,16 @@ record Zones(Zone.Named storage, Zone session, Place place, boolean isSessionInS
         });
     }
 
-    /** SQLite computes with milliseconds, so further digits are appended. */
+    /** The fraction is appended, since SQLite would round it, and prints it slowly. */
     private static Fragment shift(Fragment value, Zone zone, Reading reading, Form form) throws SQLException {
         if (zone.is(ZoneOffset.UTC)) {
             return value;
         }
         return let(
                 value,
-                time -> "coalesce(strftime(%2$s, substr(%1$s, 1, 23), %3$s) || substr(%1$s, 24), %1$s)"
-                        .formatted(time.sql(), Times.FORMAT, zone.offset(time, reading, form)));
+                time ->
+                        "coalesce(datetime(substr(%1$s, 1, 19), %2$s) || coalesce(nullif(substr(%1$s, 20), ''), '.000'), %1$s)"
+                                .formatted(time.sql(), zone.offset(time, reading, form)));
     }
 
     /** Like {@link Fragment#let}, for SQL that repeats the value so often that only a short one is copied. */

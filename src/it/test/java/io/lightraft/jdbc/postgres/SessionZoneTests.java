@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lightraft.jdbc.OneNode;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.sql.Statement;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -158,6 +161,34 @@ class SessionZoneTests {
         assertThat(column("""
                 SELECT extract(epoch FROM max(at + interval '1 hour') - min(at)) FROM earlier
                 WHERE at > '2026-07-01' AND at >= date '2026-07-01' AND at IN (SELECT at FROM shown)""")).containsExactly("10800");
+    }
+
+    @Test
+    void aParameterHasTheTypeOfTheConversionBesideIt() throws SQLException {
+        run("CREATE VIEW v AS SELECT at::date AS day, at::timestamp AS local, at AT TIME ZONE 'UTC' AS utc FROM sale");
+        try (PreparedStatement query = connection.prepareStatement(
+                "SELECT day = ?, v.local = ?, utc = ?, at AT TIME ZONE 'UTC' = ? FROM v, (SELECT at FROM sale) s")) {
+            query.setObject(1, LocalDate.of(2026, 7, 1));
+            query.setObject(2, LocalDateTime.of(2026, 7, 1, 0, 30));
+            query.setObject(3, LocalDateTime.of(2026, 6, 30, 22, 30));
+            query.setObject(4, LocalDateTime.of(2026, 6, 30, 22, 30));
+            ResultSet row = query.executeQuery();
+
+            assertThat(row.next()).isTrue();
+            assertThat(List.of(row.getBoolean(1), row.getBoolean(2), row.getBoolean(3), row.getBoolean(4)))
+                    .containsOnly(true);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT 1 FROM sale JOIN (SELECT local AS at FROM sale) s USING (at)",
+                "SELECT 1 FROM sale NATURAL JOIN (SELECT day AS at FROM sale) s",
+                "SELECT at FROM sale UNION SELECT * FROM (SELECT local FROM sale) s"
+            })
+    void whatCannotBeConvertedIsRefused(String query) {
+        assertThatThrownBy(() -> run(query)).hasMessageContaining("An instant meets");
     }
 
     @Test

@@ -198,6 +198,10 @@ class ZonesAsOnPostgresTests {
             }
         }
         both.compare("SELECT date_trunc('month', i), count(*), max(j)::date FROM t GROUP BY 1 ORDER BY 1");
+        both.compare("SELECT x FROM (VALUES (timestamptz %1$s), (timestamp %1$s), (%1$s)) v(x)"
+                .formatted(generator.fill("literal", 0)));
+        both.compare(
+                "SELECT id, (i, id) IN (SELECT w, id FROM t), i = ANY (ARRAY[w, j]), i::timetz FROM t ORDER BY id");
         both.compare("SELECT id, (lag(i) OVER (ORDER BY id))::date FROM t ORDER BY id");
         both.compare("SELECT id, i FROM t UNION ALL SELECT -id, w FROM t WHERE id > 0 ORDER BY 1");
         both.compare("SELECT id, i AT TIME ZONE ?, w AT TIME ZONE ? FROM t ORDER BY id", ZONES.get(2), ZONES.get(4));
