@@ -128,21 +128,21 @@ final class SchemaTraits {
     static boolean isPlain(String sql) {
         SqlLexer lexer = new SqlLexer(sql);
         for (Token token = lexer.next(); token != null; token = lexer.next()) {
-            if ((token.isName() || token.kind() == Token.Kind.STRING) && isSpecial(token.text())) {
+            if ((token.isName() || token.kind() == Token.Kind.STRING) && isSpecial(token)) {
                 return false;
             }
         }
         return true;
     }
 
-    private static boolean isSpecial(String name) {
+    private static boolean isSpecial(Token name) {
         for (String function : FUNCTIONS) {
-            if (name.equalsIgnoreCase(function)) {
+            if (name.startsWith(function) && name.text().length() == function.length()) {
                 return true;
             }
         }
         for (String prefix : PREFIXES) {
-            if (name.regionMatches(true, 0, prefix, 0, prefix.length())) {
+            if (name.startsWith(prefix)) {
                 return true;
             }
         }

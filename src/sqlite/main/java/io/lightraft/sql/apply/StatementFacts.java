@@ -123,7 +123,10 @@ final class StatementFacts {
 
     boolean mayBeBulkWrite() {
         if (bulkWrite == null) {
-            bulkWrite = isPlainWrite() && BulkWrite.mayBe(statement.sql(), statement.head());
+            // The test for a SELECT comes first, as it is the quicker one.
+            bulkWrite = StatementCache.accepts(statement.sql())
+                    && BulkWrite.mayBe(statement.sql(), statement.head())
+                    && isPlainWrite();
         }
         return bulkWrite;
     }

@@ -70,6 +70,14 @@ public record Token(Kind kind, String source, int start, int end) {
 
     /** Whether the name starts with the prefix, ignoring case and an opening quote. */
     public boolean startsWith(String prefix) {
-        return source.regionMatches(true, kind == Kind.WORD ? start : start + 1, prefix, 0, prefix.length());
+        int at = kind == Kind.WORD ? start : start + 1;
+        if (at < source.length() && !prefix.isEmpty() && areDifferentInAscii(source.charAt(at), prefix.charAt(0))) {
+            return false; // nearly always, and Unicode's cases take long to compare
+        }
+        return source.regionMatches(true, at, prefix, 0, prefix.length());
+    }
+
+    private static boolean areDifferentInAscii(char one, char other) {
+        return (one | other) < 0x80 && (one | 0x20) != (other | 0x20);
     }
 }
