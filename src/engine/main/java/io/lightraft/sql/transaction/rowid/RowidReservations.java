@@ -1,7 +1,6 @@
 package io.lightraft.sql.transaction.rowid;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -10,7 +9,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiPredicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,17 +55,17 @@ public final class RowidReservations {
         /** Returns a table's last rowid, or the highest that another transaction has reserved if that is higher. */
         long highestOfOthers(String table, long last) {
             synchronized (tables) {
-                return ofOthers(table)
-                        .findFirst()
-                        .map(range -> Math.max(range.last, last))
-                        .orElse(last);
+                NavigableMap<Long, Range> ranges = tables.get(table);
+                if (ranges == null) {
+                    return last; // as for most new rows, each of which asks
+                }
+                for (Range range : ranges.descendingMap().values()) {
+                    if (range.owner != this) {
+                        return Math.max(range.last, last);
+                    }
+                }
+                return last;
             }
-        }
-
-        /** Highest first. */
-        private Stream<Range> ofOthers(String table) {
-            return tables.getOrDefault(table, Collections.emptyNavigableMap()).descendingMap().values().stream()
-                    .filter(range -> range.owner != this);
         }
 
         void reserve(String table, long rowid) {
