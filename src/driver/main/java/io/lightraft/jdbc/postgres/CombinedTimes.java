@@ -89,7 +89,7 @@ final class CombinedTimes {
         if (type.is(Kind.TIMESTAMP) && value instanceof Parameter parameter) {
             expressions.context.takesType(parameter, type);
         } else if (type.is(Kind.TIMESTAMP)) {
-            expressions.implicit.assign(value, type);
+            expressions.implicit.cast(value, type, expressions.casts.conversion(expressions.operand(value), type));
         }
     }
 }

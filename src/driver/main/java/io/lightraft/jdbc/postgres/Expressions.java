@@ -146,6 +146,7 @@ final class Expressions {
     final ArrayFunctions arrays;
     final JsonTexts jsonTexts;
     final Series series;
+    final GroupKeys groupKeys = new GroupKeys();
     final TypeChecks checks;
     final DecimalRules decimals;
     final JsonOperators jsonb;
@@ -281,6 +282,7 @@ final class Expressions {
             compare(choice, sides(choice), "CASE");
         } else if (node instanceof Select select) {
             makeExact(select, arms.contains(select.span()));
+            groupKeys.use(select, names, out);
         } else if (node instanceof Item item && !tree.isSortedBy(item.value())) {
             decimals.prepareResult(item);
             jsonb.prepareResult(item);

@@ -142,7 +142,7 @@ record OffsetSql(ZoneHistory zone, Reading reading, Function<ZoneOffset, String>
         for (int year = fields.firstKey() - 1; year <= fields.lastKey(); year++) {
             text.append(("%-" + width + "s").formatted(fields.getOrDefault(year, "")));
         }
-        return "(substr(%s, 6) < substr('%s', %s, %d))"
+        return "(substr(%s, 6) < substr('%s', %s, %s))"
                 .formatted(time, text, fieldOfYear(time, fields.firstKey() - 1, width), width);
     }
 

@@ -45,6 +45,8 @@ record TimeCasts(Zones zones) {
         }
         if (from.isInstant() && TimeTypes.hasOffset(to)) {
             return new Coercion.Computed(this::timeWithOffset);
+        } else if (from.is(Kind.TIME) && TimeTypes.hasOffset(from) != TimeTypes.hasOffset(to)) {
+            return new Coercion.Computed(time -> ofOtherKind(time, to));
         }
         Coercion converted = crossesZones(from, to) ? acrossZones(from, to) : withinZone(from, to);
         int places = to.time().precision().orElse(TimeKind.MICROSECONDS);
@@ -84,13 +86,25 @@ record TimeCasts(Zones zones) {
         return new Coercion.Computed(instant -> zones.toLocal(instant, session)).then(withinZone(from, to));
     }
 
+    /** A time gets the session's present offset, or loses its own. An undeclared one may have one. */
+    private Fragment ofOtherKind(Fragment time, DataType to) throws SQLException {
+        if (TimeTypes.hasOffset(to)) {
+            String offset = offsetOfTime(zones.now(Zones.Clock.TRANSACTION));
+            return time.in("iif($1 GLOB '*[Z+-]*', $1, $1 || " + offset + ")");
+        }
+        return to.time().isDeclared() ? time.in("regexp_replace($1, '[Z+-].*', '')") : time;
+    }
+
     /** The driver writes the offset of UTC as Z. */
+    private String offsetOfTime(Fragment instant) throws SQLException {
+        return "coalesce(nullif("
+                + zones.offset(instant, zones.session(), Zone.Form.ISO).sql() + ", '+00:00'), 'Z')";
+    }
+
     private Fragment timeWithOffset(Fragment instant) throws SQLException {
-        Zone session = zones.session();
         return Zones.let(
                 instant,
-                time -> "substr(" + zones.toLocal(time, session).sql() + ", 12) || coalesce(nullif("
-                        + zones.offset(time, session, Zone.Form.ISO).sql() + ", '+00:00'), 'Z')");
+                time -> "substr(" + zones.toLocal(time, zones.session()).sql() + ", 12) || " + offsetOfTime(time));
     }
 
     private static Coercion withinZone(DataType from, DataType to) {
@@ -145,7 +159,7 @@ record TimeCasts(Zones zones) {
     /** PostgreSQL rounds half away from the year 2000. SQLite adds only milliseconds, so further digits are appended. */
     private static Fragment rounded(Fragment timestamp, int places) throws SQLException {
         int unit = (int) Math.pow(10, TimeKind.MICROSECONDS - places);
-        String micros = "((substr(substr($1, 21) || '000000', 1, 6) + %d - ($1 < '2000-')) / %d * %2$d)"
+        String micros = "((substr(substr($1, 21) || '000000', 1, 6) + %s - ($1 < '2000-')) / %s * %2$s)"
                 .formatted(unit / 2, unit);
         String further = places > PLACES_OF_CLOCK ? " || rtrim(format('%03d', " + micros + " % 1000), '0')" : "";
         return timestamp.in("coalesce(strftime(" + Times.FORMAT + ", substr($1, 1, 19), (" + micros

@@ -4,11 +4,13 @@ import io.lightraft.jdbc.postgres.DataType.Kind;
 import io.lightraft.jdbc.postgres.OffsetSql.Reading;
 import io.lightraft.jdbc.postgres.Types.Typed;
 import io.lightraft.jdbc.syntax.Expression.Call;
+import io.lightraft.jdbc.syntax.Expression.Reference;
 import io.lightraft.jdbc.syntax.Fragment;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -47,6 +49,8 @@ record Truncation(Invocation call, Optional<Unit> unit, Zone zone) {
         }
     }
 
+    private static final Map<Unit, Integer> PREFIX_LENGTHS = Map.of(Unit.DAY, 10, Unit.MONTH, 7, Unit.YEAR, 4);
+
     private static final String ADVICE = "Give it a date or timestamp, and one of "
             + Arrays.stream(Unit.values()).map(Unit::word).collect(Collectors.joining(", ")) + ".";
 
@@ -68,7 +72,9 @@ record Truncation(Invocation call, Optional<Unit> unit, Zone zone) {
         call.expressions().context.dependsOnType(call.argument(1));
         if (call.count() == 2) {
             Zone session = call.casts().times.zones().session();
-            call.replace(new Truncation(call, unit, session).of(call.value(1)).sql());
+            Truncation truncation = new Truncation(call, unit, session);
+            truncation.noteGroupKey(call.value(1));
+            call.replace(truncation.of(call.value(1)).sql());
         } else {
             Fragment instant = call.casts()
                     .conversion(call.value(1), DataType.INSTANT)
@@ -82,6 +88,24 @@ record Truncation(Invocation call, Optional<Unit> unit, Zone zone) {
         }
     }
 
+    /** Rows with the same beginning of their local date form a group, so the whole value is needed only once for each. */
+    private void noteGroupKey(Value moment) throws SQLException {
+        int length = unit.map(PREFIX_LENGTHS::get).orElse(0);
+        if (length > 0 && call.argument(1) instanceof Reference && !isStored(moment)) {
+            Fragment day = call.casts().times.localDate(moment);
+            call.expressions().groupKeys.put(call.node(), "substr(" + day.sql() + ", 1, " + length + ")");
+        }
+    }
+
+    /** Whether a definition has it, or will. */
+    private boolean isStored(Value moment) throws SQLException {
+        return zones().place() != Zones.Place.STATEMENT
+                || call.expressions()
+                        .context
+                        .isIndexedAs(
+                                local(moment.fragment(), each -> each.stored).sql());
+    }
+
     private Zones zones() {
         return call.casts().times.zones();
     }
@@ -93,12 +117,8 @@ record Truncation(Invocation call, Optional<Unit> unit, Zone zone) {
             call.casts().times.requireOneZone();
         }
         boolean isInZone = (type.isInstant() || type.is(Kind.DATE)) && !zones().storesLocalTimesOf(zone);
-        if (!isInZone) {
-            Fragment stored = local(moment.fragment(), each -> each.stored);
-            if (zones().place() != Zones.Place.STATEMENT
-                    || call.expressions().context.isIndexedAs(stored.sql())) {
-                return stored;
-            }
+        if (!isInZone && isStored(moment)) {
+            return local(moment.fragment(), each -> each.stored);
         }
         return Zones.let(moment.fragment(), time -> {
             Fragment beginning;
@@ -142,13 +162,7 @@ record Truncation(Invocation call, Optional<Unit> unit, Zone zone) {
     }
 
     private Fragment ofDay(Fragment instant) throws SQLException {
-        Fragment day = zones().toDate(instant, zone);
-        if (unit.filter(large -> large.compareTo(Unit.MONTH) >= 0)
-                .isPresent()) { // most days are in one month everywhere
-            day = day.map(local ->
-                    "iif(substr(%1$s, 9, 2) BETWEEN '02' AND '27', %1$s, %2$s)".formatted(instant.sql(), local));
-        }
-        return zones().toInstant(local(day, each -> each.quick), zone);
+        return zones().toInstant(local(zones().toDate(instant, zone), each -> each.quick), zone);
     }
 
     private Fragment withSameOffset(Fragment instant) throws SQLException {

@@ -5,6 +5,8 @@ import io.lightraft.jdbc.syntax.Fragment;
 import java.sql.SQLException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.IntSummaryStatistics;
+import java.util.Locale;
 import java.util.function.Function;
 
 /** A time zone, as far as SQL can know it where it stands. */
@@ -71,6 +73,22 @@ sealed interface Zone {
         @Override
         public String offset(Fragment time, Reading reading, Form form) {
             return new OffsetSql(history, reading, form.ofConstant).at(time.sql());
+        }
+
+        /** Returns a condition on two digits: the hours of UTC in which the zone has always had UTC's date. */
+        String hoursWithDateOfUtc() {
+            IntSummaryStatistics offsets = history.changes().stream()
+                    .mapToInt(change -> change.getOffsetAfter().getTotalSeconds())
+                    .summaryStatistics();
+            offsets.accept(history.first().getTotalSeconds());
+            offsets.accept(0);
+            history.yearly().forEach(change -> offsets.accept(change.after().getTotalSeconds()));
+            int hour = 3600;
+            return String.format(
+                    Locale.ROOT,
+                    "BETWEEN '%02d' AND '%02d'",
+                    -Math.floorDiv(offsets.getMin(), hour),
+                    Math.max(0, 23 + Math.floorDiv(-offsets.getMax(), hour)));
         }
 
         @Override

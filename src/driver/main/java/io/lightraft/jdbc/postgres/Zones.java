@@ -146,10 +146,14 @@ record Zones(Zone.Named storage, Zone session, Place place, boolean isSessionInS
         } else if (zone.is(storage.id())) {
             return instant.in("substr($1, 1, 10)");
         }
-        return let(
-                toUtc(instant),
-                time -> "coalesce(date(substr(%1$s, 1, 19), %2$s), %1$s)"
-                        .formatted(time.sql(), zone.offset(time, Reading.UTC, Form.TO_LOCAL)));
+        return let(toUtc(instant), time -> {
+            String date = "coalesce(date(substr(%1$s, 1, 19), %2$s), %1$s)"
+                    .formatted(time.sql(), zone.offset(time, Reading.UTC, Form.TO_LOCAL));
+            return zone instanceof Zone.Named named
+                    ? "iif(substr(%1$s, 12, 2) %2$s, substr(%1$s, 1, 10), %3$s)"
+                            .formatted(time.sql(), named.hoursWithDateOfUtc(), date)
+                    : date;
+        });
     }
 
     /** Returns the stored instant at which the clocks of a zone show a time. */

@@ -188,7 +188,7 @@ class SessionZoneTests {
                 "SELECT at FROM sale UNION SELECT * FROM (SELECT local FROM sale) s"
             })
     void whatCannotBeConvertedIsRefused(String query) {
-        assertThatThrownBy(() -> run(query)).hasMessageContaining("An instant meets");
+        assertThatThrownBy(() -> run(query)).isInstanceOf(SQLFeatureNotSupportedException.class);
     }
 
     @Test

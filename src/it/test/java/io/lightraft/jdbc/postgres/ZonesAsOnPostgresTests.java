@@ -189,7 +189,8 @@ class ZonesAsOnPostgresTests {
                 both.run("SET TIME ZONE 'Asia/Tokyo'");
                 both.run("CREATE VIEW v AS SELECT id, " + value + " AS x FROM t");
                 both.run(inSession);
-                both.compare("SELECT id, x, x::text /* " + value + " */ FROM v ORDER BY id");
+                String text = i % 2 == 0 ? ", x::text" : ""; // shows that the view has kept the kind
+                both.compare("SELECT id, x" + text + " /* " + value + " */ FROM v ORDER BY id");
                 both.run("DROP VIEW v");
             } else if (i % 4 == 2) {
                 both.run("INSERT INTO copy SELECT id, %1$s, %1$s, %1$s, %1$s, %1$s FROM t".formatted(value));
@@ -202,6 +203,9 @@ class ZonesAsOnPostgresTests {
                 .formatted(generator.fill("literal", 0)));
         both.compare(
                 "SELECT id, (i, id) IN (SELECT w, id FROM t), i = ANY (ARRAY[w, j]), i::timetz FROM t ORDER BY id");
+        both.compare(
+                "SELECT date_trunc('day', i) AS x, date_trunc('year', w), sum(id) FROM t GROUP BY x, date_trunc('year', w) ORDER BY 3, 1, 2");
+        both.compare("SELECT id, d + '04:05:06+03'::timetz, w::time::timetz, i::timetz::time FROM t ORDER BY id");
         both.compare("SELECT id, (lag(i) OVER (ORDER BY id))::date FROM t ORDER BY id");
         both.compare("SELECT id, i FROM t UNION ALL SELECT -id, w FROM t WHERE id > 0 ORDER BY 1");
         both.compare("SELECT id, i AT TIME ZONE ?, w AT TIME ZONE ? FROM t ORDER BY id", ZONES.get(2), ZONES.get(4));
