@@ -38,7 +38,7 @@ public final class DriverSql implements AutoCloseable {
     /** Connects the sessions of a node to that node. */
     public interface Factory {
 
-        /** @param owner the session whose user the statements run for */
+        /** Returns the runner of one session, whose statements run for that session's user. */
         DriverSql open(Session owner, Supplier<ReadOptions> options);
     }
 
@@ -57,7 +57,7 @@ public final class DriverSql implements AutoCloseable {
     private volatile @Nullable Open open;
     private volatile java.sql.@Nullable Statement running;
 
-    /** @param ofApplication the properties of its driver, in any of Spring's spellings. Only {@link #PROPERTIES} count */
+    /** Takes the {@link #PROPERTIES} among the application's, which may have any of Spring's spellings. */
     public DriverSql(LocalNode node, Map<String, String> ofApplication) {
         ofApplication.forEach((name, value) -> PROPERTIES.stream()
                 .filter(key -> letters(key).equalsIgnoreCase(letters(name)))

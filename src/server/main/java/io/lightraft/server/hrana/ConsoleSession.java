@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class ConsoleSession {
 
     /** Roughly what a connection of the driver keeps. */
-    static final int BYTES = 30_000;
+    static final long BYTES = 30_000;
 
     final SessionDialect dialect;
     final DriverSql driver;

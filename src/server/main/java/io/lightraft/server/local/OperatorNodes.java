@@ -20,7 +20,7 @@ public final class OperatorNodes implements DriverSql.Factory, AutoCloseable {
     private final Map<String, String> properties;
     private final SqlThreads threads;
 
-    /** @param properties those of the driver in the node's own application, if it has one */
+    /** Takes the properties of the driver in the node's own application, if it has one. */
     public OperatorNodes(NodeId id, SqlEngine engine, Map<String, String> properties) {
         this.properties = properties;
         this.engine = engine;
