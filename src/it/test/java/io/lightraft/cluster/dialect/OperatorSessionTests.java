@@ -97,6 +97,17 @@ class OperatorSessionTests {
     }
 
     @Test
+    void commandTakesTheZoneInWhichTheApplicationStoresInstants() throws IOException {
+        pipe("""
+                .dialect postgresql-15 zone=+02:00
+                CREATE TABLE t(at timestamptz);
+                INSERT INTO t VALUES ('2026-03-01 10:00:00+00');
+                """);
+
+        assertThat(http.rows("SELECT at || '' FROM t")).containsExactly("2026-03-01 12:00:00.000");
+    }
+
+    @Test
     void scriptOfPsqlIsSplitAsPsqlDoes() throws IOException, SQLException {
         migrate(node);
 
@@ -282,6 +293,9 @@ class OperatorSessionTests {
             admin.ask("CREATE SEQUENCE number; CREATE TABLE item(id int); INSERT INTO item VALUES (1)");
             nc.ask(".login admin secret-of-admin");
             nc.ask("SELECT nextval('number')");
+            nc.ask("BEGIN");
+            assertThat(nc.ask(".login ann secret-of-ann")).contains("a transaction is open");
+            nc.ask("ROLLBACK");
             nc.ask(".login ann secret-of-ann");
 
             try (ConsoleTab tab = new ConsoleTab(api, Login.basicHeader("ann", "secret-of-ann"))) {

@@ -102,12 +102,12 @@ final class QuerySession implements Runnable {
         this.engine = shared.engine();
         this.watchedOutput = new WatchedOutput(socket.getOutputStream(), wire);
         this.out = new BufferedWriter(new OutputStreamWriter(watchedOutput, StandardCharsets.UTF_8));
-        this.login = new SessionLogin(
-                shared.login(), session, socket.getInetAddress().getHostAddress());
         Duration timeout = Duration.ofMillis(shared.options().statementTimeoutMillis());
         ShellSettings settings = new ShellSettings(timeout);
         this.status = shared.status();
         this.driver = shared.drivers().open(session, settings::readOptions);
+        this.login = new SessionLogin(
+                shared.login(), session, driver, socket.getInetAddress().getHostAddress());
         this.shell = new QueryShell(
                 new DialectBackend(
                         new EngineBackend(engine, session, status, settings::readOptions),

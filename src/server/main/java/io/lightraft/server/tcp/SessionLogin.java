@@ -3,6 +3,7 @@ package io.lightraft.server.tcp;
 import io.lightraft.server.access.Login;
 import io.lightraft.server.access.TooManyLoginsException;
 import io.lightraft.server.access.User;
+import io.lightraft.server.dialect.DriverSql;
 import io.lightraft.server.access.UserRole;
 import io.lightraft.server.access.UsersUnknownException;
 import io.lightraft.server.shell.DotCommand;
@@ -18,13 +19,15 @@ final class SessionLogin {
 
     private final Login login;
     private final Session session;
+    private final DriverSql driver;
     private final String address;
     /** The login in the form of an {@code Authorization} header. */
     private String credentials = "";
 
     private @Nullable User user;
 
-    SessionLogin(Login login, Session session, String address) {
+    SessionLogin(Login login, Session session, DriverSql driver, String address) {
+        this.driver = driver;
         this.login = login;
         this.session = session;
         this.address = address;
@@ -60,7 +63,7 @@ final class SessionLogin {
             table.error("wrong name, password or token");
         } else if (!found.role().includes(UserRole.READ)) {
             table.error(found.name() + " has the role " + found.role() + ", which is not allowed to run SQL");
-        } else if (session.isInTransaction()) {
+        } else if (session.isInTransaction() || driver.isInTransaction()) {
             table.error("a transaction is open. COMMIT or ROLLBACK it first.");
         } else {
             credentials = header;
