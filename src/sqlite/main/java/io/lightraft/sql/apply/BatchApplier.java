@@ -261,7 +261,7 @@ final class BatchApplier {
     /** Returns the schema's version, if it shows all that the entry can change for other connections. */
     private OptionalLong schemaVersion(DecodedEntry work) throws SQLException {
         List<String> verbs = work.heads().stream()
-                .filter(head -> head.changesSchema() || head.isConfiguration())
+                .filter(head -> head.changesSchema() || (head.isConfiguration() && Setting.of(head.word()) == null))
                 .map(SqlHead::verb)
                 .toList();
         return !verbs.isEmpty() && DEFINITIONS.containsAll(verbs)
