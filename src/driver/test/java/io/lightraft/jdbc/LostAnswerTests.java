@@ -46,7 +46,8 @@ class LostAnswerTests {
     }
 
     private void connect(String properties) throws SQLException {
-        connection = DriverManager.getConnection(node.url() + properties);
+        // With declared types the driver first looks up the table, and that answer would be the one that is lost.
+        connection = DriverManager.getConnection(node.url() + "?types=sqlite" + properties);
         statement = connection.createStatement();
     }
 
@@ -87,7 +88,7 @@ class LostAnswerTests {
     @Test
     void aWriteWithAKeyIs() throws Exception {
         connection.close();
-        connect("?once=true");
+        connect("&once=true");
         node.halfAnswers.set(2);
         assertThat(statement.executeUpdate("INSERT INTO t VALUES(1)")).isOne();
         assertThat(node.requests).hasSize(3);
@@ -95,7 +96,7 @@ class LostAnswerTests {
 
     private void loseAnswerToBatch(String... thenErrors) throws SQLException {
         connection.close();
-        connect("?once=true");
+        connect("&once=true");
         node.halfAnswers.set(1);
         node.errors.addAll(List.of(thenErrors));
         statement.addBatch("INSERT INTO t VALUES(1)");
