@@ -383,6 +383,8 @@ final class DataStatement implements DialectRules, Expressions.Context {
         }
         if (type.is(Kind.JSON) && expressions.jsonb.isCanonical(value)) {
             return;
+        } else if (value instanceof Cast cast && ParameterCasts.isRepeatedBy(type, cast, tree)) {
+            expressions.terms.put(cast, new Term.Operand(cast.value())); // so that Java rounds it, and not SQL
         } else if (expressions.decimals.noteStored(value, type)) {
             expressions.terms.store(value, sql -> expressions.decimals.stored(value, sql));
         } else if (!element.is(Kind.UNKNOWN)

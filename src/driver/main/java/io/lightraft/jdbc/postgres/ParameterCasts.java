@@ -26,31 +26,31 @@ final class ParameterCasts {
 
     private ParameterCasts() {}
 
-    private static boolean isNumberOrBoolean(DataType type) {
+    static boolean isNumberOrBoolean(DataType type) {
         return type.is(Kind.BOOLEAN) || (type.isNumber() && !type.isSingle());
     }
 
     /**
      * Whether it casts a parameter to a number or boolean, and needs only the {@link #coercion}. A numbered parameter may
-     * have other uses. A cast that SQLite has too is left to {@link Types#isSqlites}.
+     * have other uses.
      */
     static boolean takes(Cast cast, SyntaxTree tree) {
-        if (!(cast.value().bare() instanceof Parameter parameter)) {
-            return false;
-        }
-        DataType type = DataType.of(cast.type());
-        return isNumberOrBoolean(type)
-                && tree.source(parameter).equals("?")
-                && (!cast.isStandard() || type.is(Kind.BOOLEAN) || type.size().hasScale());
+        return cast.value().bare() instanceof Parameter parameter
+                && isNumberOrBoolean(DataType.of(cast.type()))
+                && tree.source(parameter).equals("?");
     }
 
-    /** Returns the SQL around the parameter, which gives it the affinity of its type. */
+    /** Whether it casts a parameter to a decimal, which a decimal column does anyway with what it gets. */
+    static boolean isRepeatedBy(DataType column, Cast cast, SyntaxTree tree) {
+        return column.is(Kind.DECIMAL) && DataType.of(cast.type()).is(Kind.DECIMAL) && takes(cast, tree);
+    }
+
+    /** Returns the SQL around the parameter. A fraction may be sent as a text or an integer, and needs an affinity. */
     static Coercion coercion(DataType type) {
-        String affinity = switch (type.kind()) {
-            case DECIMAL -> "NUMERIC";
-            case FLOAT -> "REAL";
-            default -> "INTEGER";
-        };
+        if (type.is(Kind.INTEGER, Kind.BOOLEAN)) {
+            return Coercion.UNCHANGED;
+        }
+        String affinity = type.is(Kind.DECIMAL) ? "NUMERIC" : "REAL";
         return new Coercion.Computed(value -> value.map(sql -> "CAST(" + sql + " AS " + affinity + ")"));
     }
 
@@ -84,8 +84,8 @@ final class ParameterCasts {
     }
 
     private static Optional<Object> numberOrBoolean(Object given, DataType type) throws SQLException {
-        if (given instanceof Boolean) {
-            return Optional.empty();
+        if (given instanceof Boolean truth) {
+            return type.is(Kind.INTEGER) ? Optional.of(truth ? 1 : 0) : Optional.empty();
         } else if (type.is(Kind.BOOLEAN)) {
             String text = given instanceof Integer number ? String.valueOf(number != 0) : given.toString();
             Literals.require(text, type);
@@ -94,13 +94,15 @@ final class ParameterCasts {
         Literals.require(given.toString(), given instanceof Number ? DataType.NUMERIC : type);
         BigDecimal number = Decimals.parse(given).orElseThrow();
         boolean isFloat = given instanceof Double || given instanceof Float;
-        BigDecimal cast = number;
         if (type.is(Kind.INTEGER)) {
-            cast = number.setScale(0, isFloat ? RoundingMode.HALF_EVEN : RoundingMode.HALF_UP);
-            Literals.requireRange(cast.toString(), type);
-        } else if (type.size().hasScale()) {
-            cast = fitted(isFloat ? number.round(new MathContext(Decimals.DIGITS)) : number, type);
+            BigDecimal whole = number.setScale(0, isFloat ? RoundingMode.HALF_EVEN : RoundingMode.HALF_UP);
+            Literals.requireRange(whole.toString(), type);
+            boolean isWhole = given instanceof Integer || given instanceof Long;
+            return isWhole ? Optional.empty() : Optional.of(whole.longValueExact());
         }
+        BigDecimal cast = type.size().hasScale()
+                ? fitted(isFloat ? number.round(new MathContext(Decimals.DIGITS)) : number, type)
+                : number;
         boolean isUnchanged = given instanceof Number && cast.scale() == number.scale() && cast.compareTo(number) == 0;
         return isUnchanged ? Optional.empty() : Optional.of(cast);
     }

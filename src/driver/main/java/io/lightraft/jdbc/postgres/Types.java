@@ -294,6 +294,7 @@ final class Types {
         return cast.isStandard()
                 && (target.is(Kind.INTEGER, Kind.FLOAT, Kind.TEXT, Kind.BYTES) || target.equals(DataType.NUMERIC))
                 && !cast.value().isLiteral(Literal.Kind.TEXT)
+                && !(cast.value().bare() instanceof Parameter && ParameterCasts.isNumberOrBoolean(target))
                 && !(dialect == Dialect.POSTGRESQL && JsonTexts.isExtraction(cast.value()))
                 && of(cast.value()).is(Kind.UNKNOWN);
     }

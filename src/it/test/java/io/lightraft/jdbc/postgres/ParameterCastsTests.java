@@ -11,6 +11,7 @@ import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,16 @@ class ParameterCastsTests {
                 Connection lightraft = node.connect("?compatibility=postgresql-15")) {
             for (String type : NUMBER_TYPES) {
                 compare(postgres, lightraft, "SELECT %s::" + type, values);
+                compare(postgres, lightraft, "SELECT CAST(%s AS " + type + ")", values);
+            }
+            compare(postgres, lightraft, "SELECT %s::int / 2 * 2", values);
+            for (Connection each : List.of(postgres, lightraft)) {
+                try (Statement statement = each.createStatement()) {
+                    statement.execute("CREATE TABLE line(price numeric(30, 1))");
+                }
+            }
+            for (String cast : List.of("CAST(%s AS numeric)", "%s::numeric", "%s::numeric(5, 2)", "%s::int")) {
+                compare(postgres, lightraft, "INSERT INTO line VALUES (" + cast + ") RETURNING price", values);
             }
             compare(
                     postgres,
