@@ -122,14 +122,14 @@ case " $* " in
 *" spring-boot:run "*) set -- -Prun -Dmaven.test.skip "$@" ;;
 esac
 
-# Lightraft's addition: an installed Maven is used where it is new enough, which is 3.6.3 for Spring Boot.
+# Lightraft's addition: an installed Maven is used where it is new enough, which is 3.10.
 set_java_home || exit 1
 if command -v mvn >/dev/null; then
   installed="$(mvn -v 2>/dev/null | sed -n 's/.*Apache Maven \([0-9]*\)\.\([0-9]*\)\.\([0-9]*\).*/\1 * 10000 + \2 * 100 + \3/p' | head -n 1)"
-  if [ "$((${installed:-0}))" -ge 30603 ]; then
+  if [ "$((${installed:-0}))" -ge 31000 ]; then
     exec mvn "$@"
   fi
-  verbose "The installed mvn is older than 3.6.3"
+  verbose "The installed mvn is older than 3.10"
 fi
 
 # parse distributionUrl and optional distributionSha256Sum, requires .mvn/wrapper/maven-wrapper.properties

@@ -6,7 +6,7 @@
   <parent>
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
-    <version>4.1.3</version>
+    <version>4.2.1</version>
     <relativePath/>
   </parent>
 
@@ -43,33 +43,28 @@
   </modules>
 
   <properties>
-    <java.version>17</java.version>
+    <java.version>25</java.version>
     <okhttp.version>5.5.1</okhttp.version>
-    <!-- Boot still brings 11.0.27, which has CVE-2026-136767. -->
-    <tomcat.version>11.0.30</tomcat.version>
     <sqlite-jdbc.version>3.55.0.0</sqlite-jdbc.version>
     <night-config.version>3.8.3</night-config.version>
     <picocli.version>4.7.7</picocli.version>
-    <jline.version>4.6.0</jline.version>
-    <fastcsv.version>4.4.0</fastcsv.version>
-    <re2j.version>1.8</re2j.version>
-    <aws-sdk.version>2.59.7</aws-sdk.version>
+    <jline.version>4.7.1</jline.version>
+    <fastcsv.version>4.4.1</fastcsv.version>
+    <re2j.version>1.9</re2j.version>
+    <aws-sdk.version>2.61.10</aws-sdk.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <!-- The last CodeMirror series that needs no bundler. -->
     <codemirror.version>5.65.19</codemirror.version>
     <uplot.version>1.6.30</uplot.version>
-    <!-- Boot brings 6.0, which runs parallel tests only in a ForkJoinPool. -->
-    <junit-jupiter.version>6.1.3</junit-jupiter.version>
     <archunit.version>1.5.1</archunit.version>
-    <!-- The last version that runs on JDK 17. -->
-    <error-prone.version>2.42.0</error-prone.version>
+    <error-prone.version>2.54.0</error-prone.version>
     <nullaway.version>0.14.4</nullaway.version>
 
     <root>${maven.multiModuleProjectDirectory}</root>
     <jars>${root}/target</jars>
     <!-- Only src/cli runs. -->
     <spring-boot.run.skip>true</spring-boot.run.skip>
-    <!-- sqlite-jdbc loads a library, which JDK 24 and later warn about unless it is allowed; 17 accepts the option. -->
+    <!-- sqlite-jdbc loads a library, which Java warns about unless it is allowed. -->
     <native-access>--enable-native-access=ALL-UNNAMED</native-access>
     <!-- Packages that the Javadoc leaves out. -->
     <javadoc.packages/>
@@ -80,8 +75,8 @@
     <thorough>false</thorough>
     <!-- Most tests end before the JVM's C2 compiler pays off. -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
-    <!-- Test classes must not wait for each other's tasks. With 1, CompletableFuture starts a thread for each. -->
-    <test.commonPool>1</test.commonPool>
+    <!-- Test classes must not wait for each other's tasks in the common pool. -->
+    <test.commonPool>16</test.commonPool>
     <!-- Each module's tests share one JVM: see junit-platform.properties in src/testing. The sizes avoid full collections,
          which pause all of them. Only Linux knows the last option. The zone has summer time, because UTC would hide
          wrong conversions. -->
@@ -99,15 +94,18 @@
 
     <skipTests>false</skipTests>
     <unit.skip>${skipTests}</unit.skip>
+    <skipITs>${skipTests}</skipITs>
     <!-- Error Prone takes longer than the tests of ./mvnw verify. The profile "lint" runs it. -->
     <lint.skip>true</lint.skip>
     <!-- The checks that are off are a matter of taste. -->
     <error-prone>-Xplugin:ErrorProne -Xep:ArrayRecordComponent:OFF -Xep:AssignmentExpression:OFF
-      -Xep:ByteBufferBackingArray:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:ImmutableEnumChecker:OFF
-      -Xep:InlineMeSuggester:OFF -Xep:JavaLangClash:OFF -Xep:JavaUtilDate:OFF -Xep:OperatorPrecedence:OFF
-      -Xep:ReferenceEquality:OFF -Xep:SameNameButDifferent:OFF -Xep:StatementSwitchToExpressionSwitch:OFF
+      -Xep:BoxingComparator:OFF -Xep:ByteBufferBackingArray:OFF -Xep:ExposedPrivateType:OFF
+      -Xep:FutureReturnValueIgnored:OFF -Xep:IfChainToSwitch:OFF -Xep:ImmutableEnumChecker:OFF
+      -Xep:InlineFormatString:OFF -Xep:InlineMeSuggester:OFF -Xep:JavaLangClash:OFF -Xep:JavaUtilDate:OFF
+      -Xep:ListRemoveAmbiguous:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:OperatorPrecedence:OFF
+      -Xep:RefactorSwitch:OFF -Xep:ReferenceEquality:OFF -Xep:SameNameButDifferent:OFF -Xep:StatementSwitchToExpressionSwitch:OFF
       -Xep:StaticAssignmentOfThrowable:OFF -Xep:StringSplitter:OFF -Xep:ThreadPriorityCheck:OFF
-      -Xep:UnnecessaryLambda:OFF</error-prone>
+      -Xep:UnnamedVariable:OFF -Xep:UnnecessaryLambda:OFF</error-prone>
   </properties>
 
   <dependencyManagement>
@@ -176,12 +174,12 @@
             <configuration>
               <rules>
                 <requireMavenVersion>
-                  <version>[3.6.3,)</version>
-                  <message>Spring Boot 4.1 needs Maven 3.6.3 or newer; ./mvnw brings one along.</message>
+                  <version>[3.10,)</version>
+                  <message>Lightraft needs Maven 3.10 or newer; ./mvnw brings one along.</message>
                 </requireMavenVersion>
                 <requireJavaVersion>
-                  <version>[17,)</version>
-                  <message>Lightraft needs a JDK 17 or newer; JAVA_HOME names the one to use.</message>
+                  <version>[25,)</version>
+                  <message>Lightraft needs a JDK 25 or newer; JAVA_HOME names the one to use.</message>
                 </requireJavaVersion>
               </rules>
             </configuration>
@@ -258,7 +256,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
-        <version>1.7.3</version>
+        <version>1.10.2</version>
         <executions>
           <execution>
             <phase>package</phase>
@@ -384,7 +382,7 @@
                     <arg>-XDcompilePolicy=simple</arg>
                     <arg>--should-stop=ifError=FLOW</arg>
                     <arg>${error-prone} -Xep:AddressSelection:OFF -Xep:CanonicalDuration:OFF -Xep:EnumOrdinal:OFF
-                      -Xep:MissingSummary:OFF -Xep:StringConcatToTextBlock:OFF</arg>
+                      -Xep:JdkObsolete:OFF -Xep:MissingSummary:OFF -Xep:StringConcatToTextBlock:OFF</arg>
                   </compilerArgs>
                   <annotationProcessorPaths>
                     <path>
@@ -459,16 +457,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <!-- From JDK 25 on, CompletableFuture always uses the common pool. -->
-    <profile>
-      <id>jdk25</id>
-      <activation>
-        <jdk>[25,)</jdk>
-      </activation>
-      <properties>
-        <test.commonPool>16</test.commonPool>
-      </properties>
     </profile>
   </profiles>
 </project>

@@ -77,7 +77,7 @@
     <dependency>
       <groupId>org.gaul</groupId>
       <artifactId>s3proxy</artifactId>
-      <version>4.1.0</version>
+      <version>4.4.0</version>
       <scope>test</scope>
       <exclusions>
         <exclusion><groupId>com.azure</groupId><artifactId>*</artifactId></exclusion>

@@ -101,7 +101,7 @@
       <artifactId>flyway-core</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Frameworks that the manual lists, run under load. jOOQ 3.19 is the last for Java 17. -->
+    <!-- Frameworks that the manual lists, run under load. -->
     <dependency>
       <groupId>org.springframework.data</groupId>
       <artifactId>spring-data-jpa</artifactId>
@@ -110,19 +110,18 @@
     <dependency>
       <groupId>org.mybatis</groupId>
       <artifactId>mybatis</artifactId>
-      <version>3.5.19</version>
+      <version>3.6.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.jooq</groupId>
       <artifactId>jooq</artifactId>
-      <version>3.19.26</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.jdbi</groupId>
       <artifactId>jdbi3-core</artifactId>
-      <version>3.49.5</version>
+      <version>3.56.0</version>
       <scope>test</scope>
     </dependency>
     <!-- What the Hibernate dialect is compared with: H2 for answers, the community dialect for stored values. -->
@@ -164,7 +163,7 @@
     <dependency>
       <groupId>com.github.siom79.japicmp</groupId>
       <artifactId>japicmp</artifactId>
-      <version>0.27.0</version>
+      <version>1.1.0</version>
       <scope>test</scope>
       <exclusions>
         <!-- Selenium brings a newer one. -->

@@ -34,8 +34,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 class MavenWrapperTests {
 
-    private static final String ARCHIVE = "apache-maven-3.9.16";
-    private static final String IN_REPOSITORY = "/repository/org/apache/maven/apache-maven/3.9.16/" + ARCHIVE + "-bin";
+    private static final String ARCHIVE = "apache-maven-3.10.3";
+    private static final String IN_REPOSITORY = "/repository/org/apache/maven/apache-maven/3.10.3/" + ARCHIVE + "-bin";
     private static final String FAKE_MAVEN = "#!/bin/sh\necho \"downloaded Maven: $*\"\n";
     private static final List<String> TOOLS = List.of(
             "sh",
@@ -169,7 +169,7 @@ class MavenWrapperTests {
 
     @Test
     void anInstalledMavenThatIsNewEnoughIsUsed() throws Exception {
-        for (String version : List.of("3.6.3", "3.8.7", "3.10.0", "4.0.0-rc-5")) {
+        for (String version : List.of("3.10.0", "3.11.2", "4.0.0-rc-5")) {
             installMaven(version);
 
             assertThat(run("-q", "a b")).isEqualTo(new Outcome(0, "installed Maven: -q a b\n"));
@@ -181,7 +181,7 @@ class MavenWrapperTests {
     void anInstalledMavenThatIsTooOldOrBrokenIsNot() throws Exception {
         installAll("wget", "unzip");
         pin("distributionSha256Sum", archiveZip());
-        for (String version : List.of("3.6.2", "3.5.4", "2.2.1", "")) {
+        for (String version : List.of("3.9.16", "3.5.4", "2.2.1", "")) {
             installMaven(version);
 
             assertThat(run("package")).isEqualTo(new Outcome(0, "downloaded Maven: package\n"));
@@ -215,7 +215,7 @@ class MavenWrapperTests {
         List<String> lines = Files.readAllLines(wrapperProperties(Path.of("")));
 
         assertThat(lines)
-                .contains("distributionUrl=https://archive.apache.org/dist/maven/maven-3/3.9.16/binaries/" + ARCHIVE
+                .contains("distributionUrl=https://archive.apache.org/dist/maven/maven-3/3.10.3/binaries/" + ARCHIVE
                         + "-bin.zip")
                 .anyMatch(line -> line.matches("distributionSha256Sum=[0-9a-f]{64}"))
                 .anyMatch(line -> line.matches("tarGzSha256Sum=[0-9a-f]{64}"));

@@ -23,7 +23,7 @@ class StartScriptTests {
     private static final String JAVA = """
             #!/bin/sh
             for option; do
-              case $option in -XX:AOTCacheOutput=* | -XX:ArchiveClassesAtExit=*) : >"${option#*=}" ;; esac
+              case $option in -XX:AOTCacheOutput=*) : >"${option#*=}" ;; esac
             done
             echo "$JAVA_TOOL_OPTIONS" "$JDK_JAVA_OPTIONS" "$@" "$_JAVA_OPTIONS"
             """;
@@ -67,7 +67,7 @@ class StartScriptTests {
 
     @Test
     void takesACollectorThatNeedsLittleMemoryUnlessAnotherIsChosen() throws Exception {
-        assertThat(options("17.0.15", "")).contains("-XX:+UseSerialGC").endsWith("io.lightraft.Lightraft", "0");
+        assertThat(options("25.0.3", "")).contains("-XX:+UseSerialGC").endsWith("io.lightraft.Lightraft", "0");
         for (String collector : List.of("-XX:+UseG1GC", "-XX:+UseZGC", "-XX:+UseSerialGC")) {
             assertThat(options("25.0.3", "-Dx=* " + collector))
                     .filteredOn(option -> option.matches("-XX:\\+Use.*GC"))
@@ -87,7 +87,7 @@ class StartScriptTests {
         Path file = Files.writeString(directory.resolve("jvm.opts"), "# for a large heap\n-XX:+UseG1GC\n-Xms300m\n");
         String named = given.replace("FILE", file.toString());
 
-        List<String> options = options("17.0.15", variable, named);
+        List<String> options = options("25.0.3", variable, named);
 
         String last = named.substring(named.lastIndexOf(' ') + 1);
         assertThat(options).doesNotContain("-XX:+UseSerialGC").containsSubsequence("-Xms32m", last);
@@ -96,7 +96,7 @@ class StartScriptTests {
     @ParameterizedTest
     @ValueSource(strings = {"--version", "--help", "train -h"})
     void printsHelpAndVersionWithoutTraining(String arguments) throws Exception {
-        assertThat(options("17.0.15", "JDK_JAVA_OPTIONS", "", arguments)).endsWith(arguments.split(" "));
+        assertThat(options("25.0.3", "JDK_JAVA_OPTIONS", "", arguments)).endsWith(arguments.split(" "));
         assertThat(directory.resolve("home")).isDirectoryNotContaining("glob:**.jsa");
     }
 
@@ -104,17 +104,17 @@ class StartScriptTests {
     void findsAFileWithASpaceInItsName() throws Exception {
         Path file = Files.writeString(directory.resolve("our options"), "-Dx='a b' -XX:+UseG1GC");
 
-        assertThat(options("17.0.15", "-Dy=\"c d\" \"@" + file + "\"")).doesNotContain("-XX:+UseSerialGC");
+        assertThat(options("25.0.3", "-Dy=\"c d\" \"@" + file + "\"")).doesNotContain("-XX:+UseSerialGC");
     }
 
     /** Java refuses to start if the initial heap is larger than the maximum. */
     @Test
     void beginsWithNoMoreMemoryThanTheOperatorAllows() throws Exception {
         for (String most : List.of("-Xmx30m", "-Xmx8M", "-Xmx30000k", "-Xmx30000000", "-XX:MaxHeapSize=30m")) {
-            assertThat(options("17.0.15", most)).contains(most).doesNotContain("-Xms32m");
+            assertThat(options("25.0.3", most)).contains(most).doesNotContain("-Xms32m");
         }
         for (String most : List.of("-Xmx64m", "-Xmx100M", "-Xmx1024m", "-Xmx2g", "-Xmx16G")) {
-            assertThat(options("17.0.15", most)).containsSubsequence("-Xms32m", most);
+            assertThat(options("25.0.3", most)).containsSubsequence("-Xms32m", most);
         }
     }
 
@@ -125,20 +125,15 @@ class StartScriptTests {
         assertThat(options.stream().filter(option -> option.startsWith("-Xm"))).endsWith("-Xms1g", "-Xmx2g");
     }
 
-    /** Java 25 refuses to start with both the script's archive and the operator's. */
+    /** Java refuses to start with both the script's archive and the operator's. */
     @ParameterizedTest
     @ValueSource(strings = {"-Xshare:off", "-XX:SharedArchiveFile=other.jsa", "-XX:AOTMode=off"})
     void leavesTheArchiveOfClassesToAnOperatorWhoChoosesOne(String given) throws Exception {
         assertThat(options("25.0.3", given)).contains(given).noneMatch(option -> option.startsWith("-XX:AOTCache"));
-        assertThat(options("17.0.15", given))
-                .noneMatch(option -> option.startsWith("-XX:SharedArchiveFile=/") || option.startsWith("-XX:Archive"));
     }
 
     @Test
     void keepsJavaQuietAboutAnArchiveThatDoesNotFitTheOptions() throws Exception {
-        assertThat(options("17.0.15", ""))
-                .contains("-Xlog:cds=off")
-                .anyMatch(o -> o.startsWith("-XX:SharedArchiveFile="));
         assertThat(options("25.0.3", "")).contains("-Xlog:aot=off").anyMatch(o -> o.startsWith("-XX:AOTCache="));
     }
 }

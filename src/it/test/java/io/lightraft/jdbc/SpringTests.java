@@ -3,7 +3,6 @@ package io.lightraft.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.lightraft.jdbc.spring.Boot3Defaults;
 import io.lightraft.jdbc.spring.BootDefaults;
 import io.lightraft.jdbc.spring.DialectProvider;
 import io.lightraft.jdbc.spring.SqliteDefaults;
@@ -20,6 +19,8 @@ import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.SpringApplication;
+import org.springframework.boot.bootstrap.DefaultBootstrapContext;
+import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.io.FileSystemResource;
@@ -48,8 +49,9 @@ class SpringTests {
     private static @Nullable String property(String name, Map<String, Object> application) {
         StandardEnvironment environment = new StandardEnvironment();
         environment.getPropertySources().addFirst(new MapPropertySource("application", application));
-        new BootDefaults().postProcessEnvironment(environment, new SpringApplication());
-        new Boot3Defaults().postProcessEnvironment(environment, new SpringApplication());
+        new BootDefaults()
+                .onApplicationEvent(new ApplicationEnvironmentPreparedEvent(
+                        new DefaultBootstrapContext(), new SpringApplication(), new String[0], environment));
         return environment.getProperty(name);
     }
 

@@ -274,7 +274,7 @@ public class LightraftDialect extends LockingDialect {
                 return false;
             }
 
-            /** In upper case, because Hibernate leaves the text out if it finds it in the lowercased statement. */
+            // In upper case, because Hibernate leaves the text out if it finds it in the lowercased statement.
             @Override
             public String getIdentityColumnString(int type) {
                 return "INTEGER";

@@ -1,14 +1,16 @@
 package io.lightraft.jdbc.spring;
 
-import org.springframework.boot.EnvironmentPostProcessor;
-import org.springframework.boot.SpringApplication;
-import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
+import org.springframework.context.ApplicationListener;
 
-/** Sets Spring Boot 4's defaults for a data source with Lightraft's URL. */
-public final class BootDefaults implements EnvironmentPostProcessor {
+/**
+ * Sets Spring Boot's defaults for a data source with Lightraft's URL. It is a listener because Boot 3 and 4 share no
+ * interface for processing the environment. Without an order it runs after the application's properties are read.
+ */
+public final class BootDefaults implements ApplicationListener<ApplicationEnvironmentPreparedEvent> {
 
     @Override
-    public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
-        LateUrls.addDefaults(environment, application);
+    public void onApplicationEvent(ApplicationEnvironmentPreparedEvent event) {
+        LateUrls.addDefaults(event.getEnvironment(), event.getSpringApplication());
     }
 }

@@ -23,7 +23,7 @@ final class ReplaceWarning {
 
     private ReplaceWarning() {}
 
-    @SuppressWarnings("SystemConsoleNull") // JDK 22 to 24 have a console without a terminal; that only costs the pause
+    @SuppressWarnings("SystemConsoleNull") // Java 25 has no console without a terminal
     static void print(Transfers node, PrintStream errors) throws IOException {
         Optional<List<String>> tables = tables(node);
         boolean isKnownToBeEmpty = tables.isPresent() && tables.get().isEmpty();

@@ -14,7 +14,7 @@ public final class CachedDraws {
     /** Ends a {@code SELECT nextval(…)} of such a program. */
     public static final String MARK = " /* cached */";
 
-    /** @param isCommitted false if the value is only good for the transaction that has drawn it */
+    /** A value that is not committed is only good for the transaction that has drawn it. */
     public record Drawn<T>(T value, boolean isCommitted) {}
 
     /** Set only within {@link #watch}. It is per thread, because Hibernate's optimizers don't see the connection. */

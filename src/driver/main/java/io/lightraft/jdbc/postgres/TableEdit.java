@@ -113,7 +113,8 @@ final class TableEdit {
         }
         if (Sequences.of(column).isEmpty()) {
             type.check(column.name()).ifPresent(column::add);
-            FormCheck.constraint(column.name(), type.declared(), tables.casts.dateTimes.zone()).ifPresent(column::add);
+            FormCheck.constraint(column.name(), type.declared(), tables.casts.dateTimes.zone())
+                    .ifPresent(column::add);
         }
     }
 

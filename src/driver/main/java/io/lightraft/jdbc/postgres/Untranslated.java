@@ -31,6 +31,7 @@ public final class Untranslated {
             return new Construct("(" + functions + ") \\(", advice);
         }
 
+        @SuppressWarnings("JdkObsolete") // hitEnd tells whether more input could match
         Optional<Range> findIn(Tokens tokens) {
             Matcher matcher = words.matcher("");
             for (int first = 0; first < tokens.size(); first++) {

@@ -58,7 +58,7 @@ public final class ParsedSql {
     private final Map<Dialect, Set<Integer>> storedParameters = new ConcurrentHashMap<>();
 
     /** The references are weak: a tree is many times as large as its text, and only its translation needs it. */
-    private final Map<Dialect, WeakReference<Optional<SyntaxTree>>> trees = new ConcurrentHashMap<>();
+    private final Map<Dialect, WeakReference<SyntaxTree>> trees = new ConcurrentHashMap<>();
 
     /** The text with its comparisons rewritten, by the kinds of the parameters. */
     private final Map<List<Comparisons.Kind>, String> comparing = new ConcurrentHashMap<>();
@@ -108,13 +108,13 @@ public final class ParsedSql {
 
     /** The tree of one statement, which all that work on this text share; see {@link SyntaxTree#parse}. */
     public Optional<SyntaxTree> tree(Dialect dialect) throws SQLException {
-        WeakReference<Optional<SyntaxTree>> kept = trees.get(dialect);
-        Optional<SyntaxTree> known = kept == null ? null : kept.get();
+        WeakReference<SyntaxTree> kept = trees.get(dialect);
+        SyntaxTree known = kept == null ? null : kept.get();
         if (known != null) {
-            return known;
+            return Optional.of(known);
         }
         Optional<SyntaxTree> tree = SyntaxTree.parse(text, dialect);
-        trees.put(dialect, new WeakReference<>(tree));
+        tree.ifPresent(parsed -> trees.put(dialect, new WeakReference<>(parsed)));
         return tree;
     }
 

@@ -20,7 +20,6 @@ final class JavaLocks {
      * Whether the thread waits for a lock that one of the others owns, directly or through further threads. The JVM
      * doesn't report owners for virtual threads; then waiting for any lock counts.
      */
-    @SuppressWarnings("deprecation") // threadId() needs Java 19
     static boolean isBlockedByAny(Thread thread, List<Thread> others) {
         Object blocker = LockSupport.getBlocker(thread);
         boolean blocked = thread.getState() == Thread.State.BLOCKED
@@ -29,7 +28,7 @@ final class JavaLocks {
             return blocked;
         }
         Set<Long> chain = new HashSet<>();
-        for (long id = thread.getId(); id > 0 && chain.add(id); ) {
+        for (long id = thread.threadId(); id > 0 && chain.add(id); ) {
             ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(id);
             if (info == null) {
                 return true;

@@ -15,12 +15,12 @@ public final class ThreadTransactions {
 
     /** Whether a transaction that this thread begins now is a nested one. */
     public static boolean isAnyOpen() {
-        return BY_THREAD_ID.containsKey(Thread.currentThread().getId());
+        return BY_THREAD_ID.containsKey(Thread.currentThread().threadId());
     }
 
     /** Returns what to run, once, when the transaction has ended. */
     static Runnable begin() {
-        long thread = Thread.currentThread().getId();
+        long thread = Thread.currentThread().threadId();
         BY_THREAD_ID.merge(thread, 1, Integer::sum);
         return () -> BY_THREAD_ID.computeIfPresent(thread, (id, count) -> count == 1 ? null : count - 1);
     }

@@ -28,21 +28,9 @@ public final class Decimals {
         }
     }
 
-    /** Returns the shortest decimal that gives this double. {@code Double.toString} does that only from Java 19 on. */
+    /** Returns the shortest decimal that gives this double. */
     static BigDecimal shortest(double real) {
-        if (Math.abs(real) >= Double.MIN_NORMAL) {
-            BigDecimal shown = BigDecimal.valueOf(real).stripTrailingZeros();
-            if (shown.precision() <= DIGITS) {
-                return shown; // no other decimal of so few digits gives this double
-            }
-        }
-        BigDecimal exact = new BigDecimal(real);
-        for (int digits = DIGITS; ; digits++) {
-            BigDecimal rounded = exact.round(new MathContext(digits));
-            if (rounded.doubleValue() == real) {
-                return rounded.stripTrailingZeros();
-            }
-        }
+        return BigDecimal.valueOf(real).stripTrailingZeros();
     }
 
     /** Returns the Long or Double that reads back as this number, if there is one. */

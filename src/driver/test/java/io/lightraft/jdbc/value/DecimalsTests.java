@@ -27,7 +27,7 @@ class DecimalsTests {
     @Test
     void otherDoublesGetTheDigitsThatTheyNeed() {
         assertThat(Decimals.shortest(0.1 + 0.2)).isEqualTo("0.30000000000000004");
-        assertThat(Decimals.shortest(2e23)).isEqualTo("2E+23"); // Java 17 prints 1.9999999999999998E23
+        assertThat(Decimals.shortest(2e23)).isEqualTo("2E+23");
         assertThat(Decimals.shortest(-0.0)).isEqualTo("0");
     }
 }

@@ -21,7 +21,7 @@ final class HangDetector {
 
     /** Called by the statement's thread, when it begins and as it takes steps. */
     void progressed() {
-        threadId = Thread.currentThread().getId();
+        threadId = Thread.currentThread().threadId();
         idleMillis = 0;
     }
 

@@ -220,7 +220,7 @@ final class ScriptedLeader implements AutoCloseable {
     private List<ScriptedTime.Wait> waits() {
         Stream<Thread> background = time.waitingThreads().stream()
                 .filter(thread -> thread.getName().startsWith("statement-"))
-                .sorted(Comparator.comparing(Thread::getId));
+                .sorted(Comparator.comparing(Thread::threadId));
         return Stream.concat(started.stream().map(Request::thread), background)
                 .flatMap(thread -> time.waitOf(thread).stream())
                 .toList();

@@ -45,6 +45,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.SpringApplication;
+import org.springframework.boot.bootstrap.DefaultBootstrapContext;
+import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.MapPropertySource;
@@ -186,7 +188,9 @@ class HibernateTimesAsOnPostgresTests {
         environment
                 .getPropertySources()
                 .addFirst(new MapPropertySource("application", Map.of("spring.datasource.url", url)));
-        new BootDefaults().postProcessEnvironment(environment, new SpringApplication());
+        new BootDefaults()
+                .onApplicationEvent(new ApplicationEnvironmentPreparedEvent(
+                        new DefaultBootstrapContext(), new SpringApplication(), new String[0], environment));
         return new HashMap<>(Binder.get(environment)
                 .bind("spring.jpa.properties", Bindable.mapOf(String.class, String.class))
                 .get());

@@ -74,7 +74,7 @@ import org.junit.jupiter.api.io.TempDir;
 class JooqAsOnPostgresTests {
 
     private static final Table<?> ITEM = table(name("item"));
-    private static final Field<Long> ID = field(name("item", "id"), SQLDataType.BIGINT.identity(true));
+    private static final Field<Long> ID = field(name("item", "id"), SQLDataType.BIGINT.generatedByDefaultAsIdentity());
     private static final Field<String> NAME = field(name("item", "name"), SQLDataType.VARCHAR(20));
     private static final Field<BigDecimal> PRICE = field(name("item", "price"), SQLDataType.NUMERIC(10, 2));
     private static final Field<Boolean> SOLD = field(name("item", "sold"), SQLDataType.BOOLEAN);

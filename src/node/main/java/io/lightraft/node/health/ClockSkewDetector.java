@@ -120,9 +120,14 @@ public final class ClockSkewDetector {
 
     private void updateCorrection() {
         Reading leader = peers.get(raft.leaderId());
-        boolean isTrusted = leader != null && Math.abs(leader.lastMillis() - medianMillis()) <= WRONG_MILLIS;
-        long ahead = isTrusted ? aheadMillis(leader) : clusterMillis() - (nowMillis + ownMillis);
+        long ahead = leader != null && isNearMedian(leader)
+                ? aheadMillis(leader)
+                : clusterMillis() - (nowMillis + ownMillis);
         correctionMillis = Math.abs(ahead) > MAX_SKEW_MILLIS ? ahead : 0;
+    }
+
+    private boolean isNearMedian(Reading reading) {
+        return Math.abs(reading.lastMillis() - medianMillis()) <= WRONG_MILLIS;
     }
 
     /** Notes the time in an entry that was applied. */

@@ -42,13 +42,16 @@ class TlsTests {
         try (SSLServerSocket listener = (SSLServerSocket)
                 server.context().getServerSocketFactory().createServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             listener.setNeedClientAuth(true);
-            CompletableFuture<Void> served = CompletableFuture.runAsync(() -> {
-                try (SSLSocket socket = (SSLSocket) listener.accept()) {
-                    socket.getOutputStream().write(socket.getInputStream().read());
-                } catch (IOException e) {
-                    throw new IllegalStateException(e);
-                }
-            });
+            CompletableFuture<Void> served = CompletableFuture.runAsync(
+                    () -> {
+                        try (SSLSocket socket = (SSLSocket) listener.accept()) {
+                            socket.getOutputStream()
+                                    .write(socket.getInputStream().read());
+                        } catch (IOException e) {
+                            throw new IllegalStateException(e);
+                        }
+                    },
+                    Thread.ofPlatform()::start); // TestOutput captures only threads that the test starts
             try (SSLSocket socket = (SSLSocket)
                     client.context().getSocketFactory().createSocket("127.0.0.1", listener.getLocalPort())) {
                 socket.getOutputStream().write(7);

@@ -9,7 +9,7 @@ import java.util.Locale;
 
 /**
  * Micrometer's metrics of threads, but with their states counted in another way. It uses {@code getThreadInfo}, during
- * which no thread can end. If hundreds want to, they keep the lock that this call needs, and Java 17 can then hardly
+ * which no thread can end. If hundreds want to, they keep the lock that this call needs, and the JVM can then hardly
  * start a thread for minutes.
  */
 public final class ThreadMeters extends JvmThreadMetrics {

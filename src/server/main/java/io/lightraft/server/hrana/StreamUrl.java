@@ -33,7 +33,10 @@ final class StreamUrl {
     /** This server's URL without a path, as the client sees it, from behind a proxy too. */
     static UriComponentsBuilder ofServer(HttpServletRequest request) {
         ServletServerHttpRequest seen = new ServletServerHttpRequest(request);
-        UriComponentsBuilder url = ForwardedHeaderUtils.adaptFromForwardedHeaders(seen.getURI(), seen.getHeaders());
+        ForwardedHeaderUtils.ForwardedInfo forwarded = seen.getHeaders().containsHeader("Forwarded")
+                ? ForwardedHeaderUtils.parseStandardHeader(seen.getURI(), seen.getHeaders())
+                : ForwardedHeaderUtils.parseXForwardedHeaders(seen.getURI(), seen.getHeaders());
+        UriComponentsBuilder url = forwarded.uriComponentsBuilder();
         if (url.build().getHost() == null) { // URI finds no host in a name with underscores
             url.host(request.getServerName()).port(request.getServerPort());
         }

@@ -19,7 +19,7 @@ public final class CsvDownload {
 
     private CsvDownload() {}
 
-    /** @param directory where a long result waits until it is complete */
+    /** A long result waits in the directory until it is complete. */
     public static void send(Arguments arguments, HttpServletResponse response, Path directory, Query query)
             throws IOException {
         try {

@@ -122,7 +122,8 @@ final class DialectCommands {
             return;
         }
         if (backend.isPostgresql() && text.kind() == SqlText.Kind.SETTING) {
-            backend.query(typed.given(), new ResultPrinter(out, typed.line())::failed);
+            ResultPrinter printer = new ResultPrinter(out, typed.line());
+            backend.query(typed.given(), (code, message) -> printer.failed(code, message)); // prints nothing else
             dump = text.setting() == Setting.FOREIGN_KEYS && !text.on() ? Dump.AFTER_PRAGMA : Dump.NONE;
         } else if (dump == Dump.RUNNING && text.control().ends()) {
             dump = Dump.NONE;

@@ -11,12 +11,10 @@ import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.core.task.TaskDecorator;
 
 /**
- * The threads of nc sessions: virtual ones where the JVM has them (21 and later). SQL itself runs on platform threads, as a
- * virtual thread blocks one of the few carriers while it is in SQLite's native code.
+ * The threads of nc sessions: virtual ones. SQL itself runs on platform threads, as a virtual thread blocks one of the
+ * few carriers while it is in SQLite's native code.
  */
 final class SessionThreads {
-
-    private static final boolean VIRTUAL = Runtime.version().feature() >= 21;
 
     interface Work {
         void serve() throws IOException;
@@ -31,13 +29,8 @@ final class SessionThreads {
             MDC.put("node", nodeId.toString());
             task.run();
         };
-        waiting = new SimpleAsyncTaskExecutor("n" + nodeId + "-nc-") {
-            @Override
-            public Thread createThread(Runnable session) {
-                return DaemonThreads.create(nextThreadName(), session);
-            }
-        };
-        waiting.setVirtualThreads(VIRTUAL);
+        waiting = new SimpleAsyncTaskExecutor("n" + nodeId + "-nc-");
+        waiting.setVirtualThreads(true);
         waiting.setTaskDecorator(withNode);
         working = Executors.newCachedThreadPool(new DaemonThreads(nodeId, "nc-statement"));
     }
@@ -49,10 +42,6 @@ final class SessionThreads {
 
     /** Runs work for the calling session on a platform thread, and waits for it. */
     void runOnSessionThread(Work work) throws IOException {
-        if (!VIRTUAL) {
-            work.serve();
-            return;
-        }
         try {
             working.submit(() -> {
                         work.serve();

@@ -36,7 +36,7 @@ public final class WorkLimit implements StatementWatch.TimeLimit {
     private final long startSteps;
     private final long maxSteps;
     private volatile BooleanSupplier isCancelled = () -> false;
-    private final long threadId = Thread.currentThread().getId();
+    private final long threadId = Thread.currentThread().threadId();
     private final TransactionTime time;
     private volatile long startNanos;
     private volatile boolean isPaused;
@@ -132,7 +132,7 @@ public final class WorkLimit implements StatementWatch.TimeLimit {
         long at(long nowNanos) {
             if (nowNanos - readNanos > MAX_AGE_NANOS) {
                 readNanos = nowNanos;
-                cpuNanos = cpuNanos(Thread.currentThread().getId());
+                cpuNanos = cpuNanos(Thread.currentThread().threadId());
             }
             return cpuNanos;
         }

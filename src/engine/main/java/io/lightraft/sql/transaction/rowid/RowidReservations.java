@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -122,7 +123,7 @@ public final class RowidReservations {
     }
 
     CompletableFuture<?> spending() {
-        return spending.get();
+        return Objects.requireNonNull(spending.get());
     }
 
     boolean isEmpty() {
