@@ -18,9 +18,11 @@ public final class Samples {
 
     /** Returns one value of each permitted subtype. All its numbers are 2, and its lists have one element. */
     public static <T> List<T> ofEachKind(Class<T> sealed) {
-        return Stream.of(sealed.getPermittedSubclasses())
-                .map(kind -> sealed.cast(of(kind)))
-                .toList();
+        return kinds(sealed).map(kind -> sealed.cast(of(kind))).toList();
+    }
+
+    private static Stream<Class<?>> kinds(Class<?> type) {
+        return type.isSealed() ? Stream.of(type.getPermittedSubclasses()).flatMap(Samples::kinds) : Stream.of(type);
     }
 
     private static Object of(Type type) {

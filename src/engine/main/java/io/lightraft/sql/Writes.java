@@ -169,19 +169,17 @@ final class Writes {
 
     /** Returns one result for each statement that ran. */
     private static List<StatementResult> results(WriteOutcome outcome, Command.Write write) {
-        if (outcome instanceof WriteOutcome.Answered answered) {
-            return answered.results();
-        } else if (outcome instanceof WriteOutcome.RolledBack rolledBack) {
-            return Collections.nCopies(rolledBack.statements(), rolledBack.cause());
-        } else if (outcome instanceof WriteOutcome.NotKept notKept) {
-            return Collections.nCopies(write.statements().size(), notKept.summary());
-        } else if (outcome instanceof WriteOutcome.KeyReused reused) {
-            throw new KeyReusedException(reused.message());
-        } else if (outcome instanceof WriteOutcome.Conflict) {
-            throw new ReplicaException.Busy(
-                    "nothing was done: the database changed before the write was committed. Try again.");
-        }
-        throw new IllegalStateException("unexpected outcome of a write: " + outcome);
+        return switch (outcome) {
+            case WriteOutcome.Answered answered -> answered.results();
+            case WriteOutcome.RolledBack rolledBack -> Collections.nCopies(rolledBack.statements(), rolledBack.cause());
+            case WriteOutcome.NotKept notKept ->
+                Collections.nCopies(write.statements().size(), notKept.summary());
+            case WriteOutcome.TooHeavy _ -> throw new IllegalStateException("a heavy write was not run again");
+            case WriteOutcome.KeyReused reused -> throw new KeyReusedException(reused.message());
+            case WriteOutcome.Conflict _ ->
+                throw new ReplicaException.Busy(
+                        "nothing was done: the database changed before the write was committed. Try again.");
+        };
     }
 
     private void deliver(Session session, Step step, List<StatementResult> results, AnswerCounter answers)

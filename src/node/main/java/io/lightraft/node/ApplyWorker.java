@@ -173,24 +173,23 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
     void work(List<Task> tasks) {
         List<Message.StorageApply> handedOut = new ArrayList<>();
         for (Task task : tasks) {
-            if (task instanceof Apply apply) {
-                handedOut.add(apply.message());
-                continue;
+            if (!(task instanceof Apply)) {
+                applyInBatches(handedOut);
+                handedOut.clear();
             }
-            applyInBatches(handedOut);
-            handedOut.clear();
-            if (task instanceof BetweenBatches between) {
-                betweenBatches = true;
-                between.action().run();
-                betweenBatches = false;
-            } else if (task instanceof Resume resume) {
-                stuck = false;
-                indexToFail = resume.failed();
-                round = resume.round();
-            } else if (task instanceof GiveUp giveUp) {
-                giveUp(giveUp);
-            } else {
-                throw new IllegalStateException("unknown task: " + task);
+            switch (task) {
+                case Apply apply -> handedOut.add(apply.message());
+                case BetweenBatches between -> {
+                    betweenBatches = true;
+                    between.action().run();
+                    betweenBatches = false;
+                }
+                case Resume resume -> {
+                    stuck = false;
+                    indexToFail = resume.failed();
+                    round = resume.round();
+                }
+                case GiveUp giveUp -> giveUp(giveUp);
             }
         }
         applyInBatches(handedOut);

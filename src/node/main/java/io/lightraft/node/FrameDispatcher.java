@@ -29,37 +29,33 @@ final class FrameDispatcher<R> {
             core.contacts.heardOfLeader(core.nowMillis());
         }
         core.contacts.heard(from, frame);
-        if (frame instanceof Frame.Raft carried) {
-            core.leases.received(carried);
-            received(from, carried.message());
-        } else if (frame instanceof Frame.OfLease ofLease) {
-            core.leases.received(from, ofLease).ifPresent(read -> core.reads.confirmed(read.context(), read.index()));
-        } else if (frame instanceof Frame.Proposals given) {
-            core.health.received(from, given);
-            core.proposals.received(from, given);
-        } else if (frame instanceof Frame.NotMember refusal) {
-            notMember(from, refusal.index());
-        } else if (frame instanceof Frame.ProposalReplies replies) {
-            core.proposals.received(replies);
-        } else if (frame instanceof Frame.Hash hash) {
-            core.divergence.received(from, hash, from == core.raft.leaderId());
-        } else if (frame instanceof Frame.Trusted choice) {
-            core.divergence.received(choice);
-        } else if (frame instanceof Frame.StateWanted wanted) {
-            core.healing.requested(from, wanted.leastIndex());
-        } else if (frame instanceof Frame.EntryFate fate) {
-            core.runaway.received(from, fate);
-        } else if (frame instanceof Frame.Presence presence) {
-            core.bootstrap.received(from, presence);
-        } else if (frame instanceof Frame.Join join) {
-            core.blankNodes.received(from, join);
-        } else if (frame instanceof Frame.Admission admission) {
-            core.bootstrap.received(from, admission);
-        } else if (frame instanceof Frame.Clock clock) {
-            core.clocks.received(from, clock.millis());
-            core.removed.received(from);
-        } else {
-            throw new IllegalStateException("unsupported frame type: " + frame.getClass());
+        switch (frame) {
+            case Frame.Raft carried -> {
+                core.leases.received(carried);
+                received(from, carried.message());
+            }
+            case Frame.OfLease ofLease ->
+                core.leases
+                        .received(from, ofLease)
+                        .ifPresent(read -> core.reads.confirmed(read.context(), read.index()));
+            case Frame.Proposals given -> {
+                core.health.received(from, given);
+                core.proposals.received(from, given);
+            }
+            case Frame.NotMember refusal -> notMember(from, refusal.index());
+            case Frame.ProposalReplies replies -> core.proposals.received(replies);
+            case Frame.Hash hash -> core.divergence.received(from, hash, from == core.raft.leaderId());
+            case Frame.Trusted choice -> core.divergence.received(choice);
+            case Frame.StateWanted wanted -> core.healing.requested(from, wanted.leastIndex());
+            case Frame.EntryFate fate -> core.runaway.received(from, fate);
+            case Frame.Presence presence -> core.bootstrap.received(from, presence);
+            case Frame.Join join -> core.blankNodes.received(from, join);
+            case Frame.Admission admission -> core.bootstrap.received(from, admission);
+            case Frame.Progress _ -> throw new IllegalStateException("a report of progress is handled above");
+            case Frame.Clock clock -> {
+                core.clocks.received(from, clock.millis());
+                core.removed.received(from);
+            }
         }
     }
 

@@ -52,16 +52,16 @@ final class StorageWorker extends Worker<StorageWorker.Task> {
         boolean mustSync = false;
         List<Message> responses = new ArrayList<>();
         for (Task task : tasks) {
-            if (task instanceof Compact compact) {
-                log.compactTo(compact.index());
-                mustSync = true;
-            } else if (task instanceof Append append) {
-                mustSync |= write(append.message());
-                responses.addAll(append.message().responses());
-            } else if (task instanceof SaveLeastIndexToVote admission) {
-                installer.saveLeastIndexToVote(admission.leastIndexToVote());
-            } else {
-                throw new IllegalStateException("unknown task: " + task);
+            switch (task) {
+                case Compact compact -> {
+                    log.compactTo(compact.index());
+                    mustSync = true;
+                }
+                case Append append -> {
+                    mustSync |= write(append.message());
+                    responses.addAll(append.message().responses());
+                }
+                case SaveLeastIndexToVote admission -> installer.saveLeastIndexToVote(admission.leastIndexToVote());
             }
         }
         if (mustSync) {

@@ -89,42 +89,25 @@ final class MessageDispatcher {
 
     private void dispatch(Message message) {
         RoleBehaviour role = state.behaviour();
-        if (message instanceof AppendEntries append) {
-            role.onAppendEntries(append);
-        } else if (message instanceof AppendEntriesResponse response) {
-            role.onAppendEntriesResponse(response);
-        } else if (message instanceof StorageAppendResponse response) {
-            onStored(response);
-        } else if (message instanceof StorageApplyResponse response) {
-            onApplied(response.entries());
-        } else if (message instanceof Heartbeat heartbeat) {
-            role.onHeartbeat(heartbeat);
-        } else if (message instanceof HeartbeatResponse response) {
-            role.onHeartbeatResponse(response);
-        } else if (message instanceof ReadIndex read) {
-            role.onReadIndex(read);
-        } else if (message instanceof ReadIndexResponse response) {
-            role.onReadIndexResponse(response);
-        } else if (message instanceof RequestVote request) {
-            state.elections.onRequestVote(request);
-        } else if (message instanceof RequestVoteResponse response) {
-            role.onVoteResponse(response.from(), !response.reject(), false);
-        } else if (message instanceof RequestPreVote request) {
-            state.elections.onRequestPreVote(request);
-        } else if (message instanceof RequestPreVoteResponse response) {
-            role.onVoteResponse(response.from(), !response.reject(), true);
-        } else if (message instanceof InstallSnapshot install) {
-            role.onInstallSnapshot(install);
-        } else if (message instanceof TimeoutNow) {
-            role.onTimeoutNow();
-        } else if (message instanceof TransferLeadership transfer) {
-            role.transferLeadership(transfer.transferee());
-        } else if (message instanceof Message.Committed committed) {
-            state.elections.onCommitted(committed);
-        } else if (message instanceof Message.Propose proposal) {
-            role.propose(proposal.from(), proposal.entries());
-        } else {
-            throw new InvariantViolation("no handler for message type ", message.getClass());
+        switch (message) {
+            case AppendEntries append -> role.onAppendEntries(append);
+            case AppendEntriesResponse response -> role.onAppendEntriesResponse(response);
+            case StorageAppendResponse response -> onStored(response);
+            case StorageApplyResponse response -> onApplied(response.entries());
+            case Heartbeat heartbeat -> role.onHeartbeat(heartbeat);
+            case HeartbeatResponse response -> role.onHeartbeatResponse(response);
+            case ReadIndex read -> role.onReadIndex(read);
+            case ReadIndexResponse response -> role.onReadIndexResponse(response);
+            case RequestVote request -> state.elections.onRequestVote(request);
+            case RequestVoteResponse response -> role.onVoteResponse(response.from(), !response.reject(), false);
+            case RequestPreVote request -> state.elections.onRequestPreVote(request);
+            case RequestPreVoteResponse response -> role.onVoteResponse(response.from(), !response.reject(), true);
+            case InstallSnapshot install -> role.onInstallSnapshot(install);
+            case TimeoutNow _ -> role.onTimeoutNow();
+            case TransferLeadership transfer -> role.transferLeadership(transfer.transferee());
+            case Message.Committed committed -> state.elections.onCommitted(committed);
+            case Message.Propose proposal -> role.propose(proposal.from(), proposal.entries());
+            default -> throw new InvariantViolation("no handler for message type ", message.getClass());
         }
     }
 

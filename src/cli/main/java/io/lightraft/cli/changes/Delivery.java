@@ -68,20 +68,17 @@ final class Delivery {
         String position = lines.get(lines.size() - 1).position();
         Sink.Outcome outcome =
                 sink.offer(batch.series, lines.stream().map(Line::json).toList());
-        if (outcome instanceof Sink.Failed failed) {
-            postpone(failed);
-        } else if (outcome instanceof Sink.TooLarge tooLarge) {
-            shrink(lines, tooLarge.message());
-        } else if (outcome instanceof Sink.Closed) {
-            stop();
-        } else if (outcome instanceof Sink.Accepted) {
-            failures = 0;
-            batch.removeFirst(lines.size());
-            if (consumer != null && position != null) {
-                consumer.delivered(position);
+        switch (outcome) {
+            case Sink.Failed failed -> postpone(failed);
+            case Sink.TooLarge tooLarge -> shrink(lines, tooLarge.message());
+            case Sink.Closed _ -> stop();
+            case Sink.Accepted _ -> {
+                failures = 0;
+                batch.removeFirst(lines.size());
+                if (consumer != null && position != null) {
+                    consumer.delivered(position);
+                }
             }
-        } else {
-            throw new IllegalStateException("unexpected outcome of a delivery: " + outcome);
         }
     }
 

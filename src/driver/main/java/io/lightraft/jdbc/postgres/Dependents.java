@@ -132,12 +132,10 @@ final class Dependents {
     }
 
     private static boolean comesFrom(Names.Origin origin, String column) {
-        if (origin instanceof Names.Selected selected) {
-            return uses(selected.value(), column);
-        } else if (origin instanceof Names.Stored stored) {
-            return SqlNames.same(stored.column(), column);
-        }
-        throw new IllegalStateException("unknown origin of a column: " + origin);
+        return switch (origin) {
+            case Names.Selected selected -> uses(selected.value(), column);
+            case Names.Stored stored -> SqlNames.same(stored.column(), column);
+        };
     }
 
     /** Returns the expression of a CHECK or a generated column; empty for other constraints. */

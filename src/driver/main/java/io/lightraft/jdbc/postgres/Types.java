@@ -156,14 +156,13 @@ final class Types {
     Typed typed(Names.Column column) throws SQLException {
         List<Typed> all = new ArrayList<>();
         for (Names.Origin origin : column.origins()) {
-            if (origin instanceof Names.Stored stored) {
-                all.add(columns.typeOf(stored));
-            } else if (origin instanceof Names.Selected selected) {
-                if (!selected.value().isLiteral(Literal.Kind.NULL)) {
-                    all.add(typed(selected.value()));
+            switch (origin) {
+                case Names.Stored stored -> all.add(columns.typeOf(stored));
+                case Names.Selected selected -> {
+                    if (!selected.value().isLiteral(Literal.Kind.NULL)) {
+                        all.add(typed(selected.value()));
+                    }
                 }
-            } else {
-                throw new IllegalStateException("unexpected origin of a column: " + origin);
             }
         }
         return widest(all);
@@ -238,36 +237,30 @@ final class Types {
     }
 
     private Typed infer(Expression value) throws SQLException {
-        if (value instanceof Reference reference) {
-            Optional<Names.Column> column = names.resolve(reference);
-            return column.isPresent() ? typed(column.get()) : UNKNOWN;
-        } else if (value instanceof Literal literal) {
-            return Typed.of(ofLiteral(literal));
-        } else if (value instanceof Parameter parameter) {
-            return Typed.of(parameters.of(parameter.number()));
-        } else if (value instanceof Subquery subquery) {
-            List<Names.Column> row = names.columns(subquery);
-            return row.size() == 1 ? typed(row.get(0)) : UNKNOWN;
-        } else if (value instanceof Case choice) {
-            return oneOf(choice.results());
-        } else if (value instanceof Call call) {
-            return ofCall(call);
-        } else if (value instanceof Cast cast) {
-            return Typed.of(ofCast(cast));
-        } else if (value instanceof Binary operation) {
-            return operation.isArithmetic() ? ofArithmetic(operation) : Typed.of(ofOperator(operation));
-        } else if (value instanceof Unary unary) {
-            return "+-~".contains(unary.operator()) ? typed(unary.operand()) : Typed.of(DataType.BOOLEAN);
-        } else if (value instanceof Collate collate) {
-            return collate.value().isPresent()
-                    ? DictionaryOrder.typeOf(collate, typed(collate.value().get()))
-                    : UNKNOWN;
-        } else if (value instanceof Like || value instanceof Between || value instanceof In) {
-            return Typed.of(DataType.BOOLEAN);
-        } else if (value instanceof Expression.Row || value instanceof Expression.Star) {
-            return UNKNOWN;
-        }
-        throw new IllegalStateException("unexpected kind of expression: " + value.getClass());
+        return switch (value) {
+            case Reference reference -> {
+                Optional<Names.Column> column = names.resolve(reference);
+                yield column.isPresent() ? typed(column.get()) : UNKNOWN;
+            }
+            case Literal literal -> Typed.of(ofLiteral(literal));
+            case Parameter parameter -> Typed.of(parameters.of(parameter.number()));
+            case Subquery subquery -> {
+                List<Names.Column> row = names.columns(subquery);
+                yield row.size() == 1 ? typed(row.get(0)) : UNKNOWN;
+            }
+            case Case choice -> oneOf(choice.results());
+            case Call call -> ofCall(call);
+            case Cast cast -> Typed.of(ofCast(cast));
+            case Binary operation ->
+                operation.isArithmetic() ? ofArithmetic(operation) : Typed.of(ofOperator(operation));
+            case Unary unary -> "+-~".contains(unary.operator()) ? typed(unary.operand()) : Typed.of(DataType.BOOLEAN);
+            case Collate collate ->
+                collate.value().isPresent()
+                        ? DictionaryOrder.typeOf(collate, typed(collate.value().get()))
+                        : UNKNOWN;
+            case Like _, Between _, In _ -> Typed.of(DataType.BOOLEAN);
+            case Expression.Row _, Expression.Star _ -> UNKNOWN;
+        };
     }
 
     /** A number with an exponent has no type. Hibernate's dialect computes with those by SQLite's rules. */

@@ -35,6 +35,6 @@ final class JavaLocks {
             }
             id = info.getLockOwnerId();
         }
-        return others.stream().anyMatch(other -> chain.contains(other.getId()));
+        return others.stream().anyMatch(other -> chain.contains(other.threadId()));
     }
 }

@@ -117,14 +117,11 @@ public final class ReadLeases {
     }
 
     private void receivedAsLeader(Grantor leader, long from, Frame.OfLease frame) {
-        if (frame instanceof Frame.StampAnswer answer) {
-            leader.received(from, answer);
-        } else if (frame instanceof Frame.Receipt receipt) {
-            leader.received(from, receipt);
-        } else if (frame instanceof Frame.LeaseRequest request) {
-            leader.received(from, request, now);
-        } else {
-            throw new IllegalStateException("term " + term + " has a second leader, which sent " + frame);
+        switch (frame) {
+            case Frame.StampAnswer answer -> leader.received(from, answer);
+            case Frame.Receipt receipt -> leader.received(from, receipt);
+            case Frame.LeaseRequest request -> leader.received(from, request, now);
+            default -> throw new IllegalStateException("term " + term + " has a second leader, which sent " + frame);
         }
     }
 

@@ -27,14 +27,10 @@ final class EventWriter {
     }
 
     void write(FeedEvent event) throws IOException {
-        if (event instanceof FeedEvent.TableChange change) {
-            writeChange(change);
-        } else if (event instanceof FeedEvent.SnapshotRow row) {
-            writeSnapshotRow(row);
-        } else if (event instanceof FeedEvent.Progress progress) {
-            writeProgress(progress);
-        } else {
-            throw new IllegalStateException("unknown event: " + event.getClass());
+        switch (event) {
+            case FeedEvent.TableChange change -> writeChange(change);
+            case FeedEvent.SnapshotRow row -> writeSnapshotRow(row);
+            case FeedEvent.Progress progress -> writeProgress(progress);
         }
     }
 

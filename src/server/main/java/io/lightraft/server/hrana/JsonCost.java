@@ -89,23 +89,17 @@ final class JsonCost {
     }
 
     private long of(StreamRequest request) {
-        if (request instanceof StreamRequest.Execute execute) {
-            return of(execute.stmt());
-        } else if (request instanceof StreamRequest.RunBatch run) {
-            return of(run.batch());
-        } else if (request instanceof StreamRequest.Sequence sequence) {
-            return of(sequence.sql(), sequence.sqlId());
-        } else if (request instanceof StreamRequest.Describe describe) {
-            return of(describe.sql(), describe.sqlId());
-        } else if (request instanceof StreamRequest.StoreSql store) {
-            storedTexts.put(store.sqlId(), HeapCost.ofStoredSql(store.sql()));
-            return 0;
-        } else if (request instanceof StreamRequest.CloseSql
-                || request instanceof StreamRequest.GetAutocommit
-                || request instanceof StreamRequest.Close) {
-            return 0;
-        }
-        throw new IllegalStateException("unexpected request: " + request);
+        return switch (request) {
+            case StreamRequest.Execute execute -> of(execute.stmt());
+            case StreamRequest.RunBatch run -> of(run.batch());
+            case StreamRequest.Sequence sequence -> of(sequence.sql(), sequence.sqlId());
+            case StreamRequest.Describe describe -> of(describe.sql(), describe.sqlId());
+            case StreamRequest.StoreSql store -> {
+                storedTexts.put(store.sqlId(), HeapCost.ofStoredSql(store.sql()));
+                yield 0;
+            }
+            case StreamRequest.CloseSql _, StreamRequest.GetAutocommit _, StreamRequest.Close _ -> 0;
+        };
     }
 
     private long of(Batch batch) {

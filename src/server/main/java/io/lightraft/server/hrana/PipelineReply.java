@@ -71,24 +71,24 @@ final class PipelineReply implements ReplyWriter {
 
     private void runWithoutRows(StreamRequest request) throws IOException {
         try {
-            if (request instanceof Sequence sequence) {
-                runSequence(stream.text(sequence.sql(), sequence.sqlId()));
-            } else if (request instanceof Describe describe) {
-                describe(stream.text(describe.sql(), describe.sqlId()));
-            } else if (request instanceof StoreSql store) {
-                stream.store(store.sqlId(), store.sql());
-                writeDone("store_sql");
-            } else if (request instanceof CloseSql close) {
-                stream.forget(close.sqlId());
-                writeDone("close_sql");
-            } else if (request instanceof GetAutocommit) {
-                Json.beginResponse(json, "get_autocommit");
-                json.writeBooleanProperty("is_autocommit", !stream.session.isInTransaction());
-                Json.endResponse(json);
-            } else if (request instanceof Close) {
-                writeDone("close"); // StreamHandler closes the stream afterwards
-            } else {
-                throw new IllegalStateException("unsupported Hrana request type: " + request.getClass());
+            switch (request) {
+                case Sequence sequence -> runSequence(stream.text(sequence.sql(), sequence.sqlId()));
+                case Describe describe -> describe(stream.text(describe.sql(), describe.sqlId()));
+                case StoreSql store -> {
+                    stream.store(store.sqlId(), store.sql());
+                    writeDone("store_sql");
+                }
+                case CloseSql close -> {
+                    stream.forget(close.sqlId());
+                    writeDone("close_sql");
+                }
+                case GetAutocommit _ -> {
+                    Json.beginResponse(json, "get_autocommit");
+                    json.writeBooleanProperty("is_autocommit", !stream.session.isInTransaction());
+                    Json.endResponse(json);
+                }
+                case Close _ -> writeDone("close"); // StreamHandler closes the stream afterwards
+                default -> throw new IllegalStateException("unsupported Hrana request type: " + request.getClass());
             }
         } catch (JacksonIOException e) {
             throw e.getCause(); // the client is gone

@@ -229,33 +229,36 @@ final class EntryRunner {
         if (!(command instanceof Command.Part || command instanceof Command.FailedWrite)) {
             database.executor().privateSchema().unload();
         }
-        if (command instanceof Command.FailedWrite failed) {
-            return CommandOutcome.answered(failed.results(), from);
-        } else if (command instanceof Command.Import rows) {
-            return new ImportRunner(database, work, header).run(rows, from);
-        } else if (command instanceof Command.BuildIndex build) {
-            IndexState state = new IndexBuildRunner(database, work, build, header).run();
-            return CommandOutcome.answered(List.of(state.asResult()), from);
-        } else if (command instanceof Command.SetStatistics statistics) {
-            StatisticsTables.replace(writer, statistics);
-            return CommandOutcome.answered(List.of(StatementResult.NOTHING), from);
-        } else if (command instanceof Command.Prebuild) {
-            return CommandOutcome.answered(List.of(), from);
-        } else if (command instanceof Command.HashContent) {
-            return CommandOutcome.answered(List.of(indexAsRow(work, from)), from);
-        } else if (command instanceof Command.Assembled incomplete) { // it would have been assembled otherwise
-            CommandParts.giveUp(writer, incomplete);
-            return CommandOutcome.answered(List.of(PARTS_MISSING), from);
-        } else if (command instanceof Command.Part part) {
-            CommandParts.add(writer, part, clockMillis);
-        } else if (command instanceof Command.ChangeSettings settings) {
-            InternalTables.change(writer, settings.changes());
-        } else if (command instanceof Command.Register register) {
-            InternalTables.register(writer, register.name(), register.value());
-        } else if (command instanceof Command.RaiseRules raise) {
-            raiseRules(raise, header, from);
-        } else {
-            throw new IllegalStateException("unsupported command type: " + command.getClass());
+        switch (command) {
+            case Command.FailedWrite failed -> {
+                return CommandOutcome.answered(failed.results(), from);
+            }
+            case Command.Import rows -> {
+                return new ImportRunner(database, work, header).run(rows, from);
+            }
+            case Command.BuildIndex build -> {
+                IndexState state = new IndexBuildRunner(database, work, build, header).run();
+                return CommandOutcome.answered(List.of(state.asResult()), from);
+            }
+            case Command.SetStatistics statistics -> {
+                StatisticsTables.replace(writer, statistics);
+                return CommandOutcome.answered(List.of(StatementResult.NOTHING), from);
+            }
+            case Command.Prebuild _ -> {
+                return CommandOutcome.answered(List.of(), from);
+            }
+            case Command.HashContent _ -> {
+                return CommandOutcome.answered(List.of(indexAsRow(work, from)), from);
+            }
+            case Command.Assembled incomplete -> { // it would have been assembled otherwise
+                CommandParts.giveUp(writer, incomplete);
+                return CommandOutcome.answered(List.of(PARTS_MISSING), from);
+            }
+            case Command.Part part -> CommandParts.add(writer, part, clockMillis);
+            case Command.ChangeSettings settings -> InternalTables.change(writer, settings.changes());
+            case Command.Register register -> InternalTables.register(writer, register.name(), register.value());
+            case Command.RaiseRules raise -> raiseRules(raise, header, from);
+            default -> throw new IllegalStateException("unsupported command type: " + command.getClass());
         }
         return CommandOutcome.answered(List.of(), from);
     }

@@ -167,70 +167,75 @@ public final class CommandCodec {
     }
 
     private static void write(DataOutputStream out, Command command) throws IOException {
-        if (command instanceof Command.HashContent) {
-            write(out, new Command.Write(List.of(Statement.of(HASH_CONTENT)), Mode.EACH));
-        } else if (command instanceof Command.Write write) {
-            writeStatements(out, write);
-        } else if (command instanceof Command.Transaction transaction) {
-            List<byte[]> statements = new ArrayList<>();
-            transaction.statements().forEach(recorded -> statements.add(encode(recorded)));
-            out.write(encodeHead(transaction, statements));
-            Iterator<byte[]> encoded = statements.iterator();
-            for (RecordedStatement recorded : transaction.statements()) {
-                out.write(encoded.next());
-                if (recorded.rows().isPresent()) {
-                    recorded.rows().get().bytes().get().transferTo(out);
+        switch (command) {
+            case Command.HashContent _ -> write(out, new Command.Write(List.of(Statement.of(HASH_CONTENT)), Mode.EACH));
+            case Command.Write write -> writeStatements(out, write);
+            case Command.Transaction transaction -> {
+                List<byte[]> statements = new ArrayList<>();
+                transaction.statements().forEach(recorded -> statements.add(encode(recorded)));
+                out.write(encodeHead(transaction, statements));
+                Iterator<byte[]> encoded = statements.iterator();
+                for (RecordedStatement recorded : transaction.statements()) {
+                    out.write(encoded.next());
+                    if (recorded.rows().isPresent()) {
+                        recorded.rows().get().bytes().get().transferTo(out);
+                    }
                 }
             }
-        } else if (command instanceof Command.Load load) {
-            writeKind(out, FORMAT_3, LOAD);
-            out.writeBoolean(load.replace());
-            out.writeLong(load.bytes());
-            out.write(load.sha256());
-        } else if (command instanceof Command.Import rows) {
-            boolean hasSeed = rows.seed().isPresent();
-            writeKind(out, hasSeed ? FORMAT_11 : FORMAT_5, hasSeed ? SEEDED_IMPORT : IMPORT);
-            ImportCodec.writeHead(out, rows);
-        } else if (command instanceof Command.Register register) {
-            writeKind(out, FORMAT_3, REGISTER);
-            ValueCodec.writeText(out, register.name());
-            ValueCodec.writeValue(out, register.value());
-        } else if (command instanceof Command.FailedWrite failed) {
-            writeKind(out, FORMAT_6, FAILED_WRITE);
-            writeKey(out, failed.key());
-            ValueCodec.writeBytes(out, ResultCodec.encode(failed.results()));
-        } else if (command instanceof Command.Part part) {
-            writeKind(out, FORMAT_2, PART);
-            write(out, part.command());
-            ValueCodec.writeVarint(out, part.number());
-            ValueCodec.writeBytes(out, part.bytes());
-        } else if (command instanceof Command.Assembled assembled) {
-            writeKind(out, FORMAT_2, ASSEMBLED);
-            write(out, assembled.command());
-            ValueCodec.writeVarint(out, assembled.parts());
-        } else if (command instanceof Command.ChangeSettings settings) {
-            writeKind(out, FORMAT_2, CHANGE_SETTINGS);
-            ValueCodec.writeVarint(out, settings.changes().size());
-            for (Map.Entry<String, Long> change : settings.changes().entrySet()) {
-                ValueCodec.writeText(out, change.getKey());
-                out.writeLong(change.getValue());
+            case Command.Load load -> {
+                writeKind(out, FORMAT_3, LOAD);
+                out.writeBoolean(load.replace());
+                out.writeLong(load.bytes());
+                out.write(load.sha256());
             }
-        } else if (command instanceof Command.RaiseRules raise) {
-            writeRules(out, raise);
-        } else if (command instanceof Command.BuildIndex build) {
-            writeKind(out, FORMAT_8, BUILD_INDEX);
-            ValueCodec.writeText(out, build.step().name());
-            ValueCodec.writeText(out, build.sql());
-            ValueCodec.writeVarint(out, build.size().rows());
-            ValueCodec.writeVarint(out, build.size().runs());
-            ValueCodec.writeVarint(out, build.size().droppedKeys());
-        } else if (command instanceof Command.SetStatistics statistics) {
-            writeStatistics(out, statistics);
-        } else if (command instanceof Command.Prebuild prebuild) {
-            writeKind(out, FORMAT_8, PREBUILD);
-            ValueCodec.writeText(out, prebuild.sql());
-        } else {
-            throw new IllegalStateException("can't encode a command of " + command.getClass());
+            case Command.Import rows -> {
+                boolean hasSeed = rows.seed().isPresent();
+                writeKind(out, hasSeed ? FORMAT_11 : FORMAT_5, hasSeed ? SEEDED_IMPORT : IMPORT);
+                ImportCodec.writeHead(out, rows);
+            }
+            case Command.Register register -> {
+                writeKind(out, FORMAT_3, REGISTER);
+                ValueCodec.writeText(out, register.name());
+                ValueCodec.writeValue(out, register.value());
+            }
+            case Command.FailedWrite failed -> {
+                writeKind(out, FORMAT_6, FAILED_WRITE);
+                writeKey(out, failed.key());
+                ValueCodec.writeBytes(out, ResultCodec.encode(failed.results()));
+            }
+            case Command.Part part -> {
+                writeKind(out, FORMAT_2, PART);
+                write(out, part.command());
+                ValueCodec.writeVarint(out, part.number());
+                ValueCodec.writeBytes(out, part.bytes());
+            }
+            case Command.Assembled assembled -> {
+                writeKind(out, FORMAT_2, ASSEMBLED);
+                write(out, assembled.command());
+                ValueCodec.writeVarint(out, assembled.parts());
+            }
+            case Command.ChangeSettings settings -> {
+                writeKind(out, FORMAT_2, CHANGE_SETTINGS);
+                ValueCodec.writeVarint(out, settings.changes().size());
+                for (Map.Entry<String, Long> change : settings.changes().entrySet()) {
+                    ValueCodec.writeText(out, change.getKey());
+                    out.writeLong(change.getValue());
+                }
+            }
+            case Command.RaiseRules raise -> writeRules(out, raise);
+            case Command.BuildIndex build -> {
+                writeKind(out, FORMAT_8, BUILD_INDEX);
+                ValueCodec.writeText(out, build.step().name());
+                ValueCodec.writeText(out, build.sql());
+                ValueCodec.writeVarint(out, build.size().rows());
+                ValueCodec.writeVarint(out, build.size().runs());
+                ValueCodec.writeVarint(out, build.size().droppedKeys());
+            }
+            case Command.SetStatistics statistics -> writeStatistics(out, statistics);
+            case Command.Prebuild prebuild -> {
+                writeKind(out, FORMAT_8, PREBUILD);
+                ValueCodec.writeText(out, prebuild.sql());
+            }
         }
     }
 
@@ -328,16 +333,16 @@ public final class CommandCodec {
     }
 
     private static void write(DataOutputStream out, Moment moment) throws IOException {
-        if (moment.seed() instanceof Seed.Strong strong) {
-            out.writeLong(HAS_STRONG_SEED);
-            out.writeLong(moment.clockMillis());
-            strong.write(out);
-        } else if (moment.seed() instanceof Seed.Weak weak) {
-            out.writeLong(moment.clockMillis());
-            out.writeLong(weak.bits());
-        } else {
-            throw new IllegalStateException(
-                    "unsupported seed type: " + moment.seed().getClass());
+        switch (moment.seed()) {
+            case Seed.Strong strong -> {
+                out.writeLong(HAS_STRONG_SEED);
+                out.writeLong(moment.clockMillis());
+                strong.write(out);
+            }
+            case Seed.Weak weak -> {
+                out.writeLong(moment.clockMillis());
+                out.writeLong(weak.bits());
+            }
         }
     }
 

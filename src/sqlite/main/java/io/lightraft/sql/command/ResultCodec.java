@@ -50,31 +50,33 @@ public final class ResultCodec {
     }
 
     private static void write(DataOutputStream out, StatementResult result) throws IOException {
-        if (result instanceof StatementResult.Changed changed) {
-            out.writeByte(CHANGED);
-            out.writeLong(changed.rowsAffected());
-            out.writeLong(changed.lastInsertRowid());
-        } else if (result instanceof StatementResult.Failed failed) {
-            out.writeByte(FAILED);
-            out.writeInt(failed.code());
-            ValueCodec.writeText(out, failed.message());
-        } else if (result instanceof StatementResult.Rows rows) {
-            out.writeByte(ROWS);
-            out.writeLong(rows.rowsAffected());
-            out.writeLong(rows.lastInsertRowid());
-            ValueCodec.writeVarint(out, rows.columns().size());
-            for (Column column : rows.columns()) {
-                ValueCodec.writeText(out, column.name());
-                ValueCodec.writeValue(out, column.declaredType());
+        switch (result) {
+            case StatementResult.Changed changed -> {
+                out.writeByte(CHANGED);
+                out.writeLong(changed.rowsAffected());
+                out.writeLong(changed.lastInsertRowid());
             }
-            ValueCodec.writeVarint(out, rows.rows().size());
-            for (List<@Nullable Object> row : rows.rows()) {
-                for (Object value : row) {
-                    ValueCodec.writeValue(out, value);
+            case StatementResult.Failed failed -> {
+                out.writeByte(FAILED);
+                out.writeInt(failed.code());
+                ValueCodec.writeText(out, failed.message());
+            }
+            case StatementResult.Rows rows -> {
+                out.writeByte(ROWS);
+                out.writeLong(rows.rowsAffected());
+                out.writeLong(rows.lastInsertRowid());
+                ValueCodec.writeVarint(out, rows.columns().size());
+                for (Column column : rows.columns()) {
+                    ValueCodec.writeText(out, column.name());
+                    ValueCodec.writeValue(out, column.declaredType());
+                }
+                ValueCodec.writeVarint(out, rows.rows().size());
+                for (List<@Nullable Object> row : rows.rows()) {
+                    for (Object value : row) {
+                        ValueCodec.writeValue(out, value);
+                    }
                 }
             }
-        } else {
-            throw new IllegalStateException("can't encode a result of " + result.getClass());
         }
     }
 

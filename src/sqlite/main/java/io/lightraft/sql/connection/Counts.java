@@ -13,15 +13,14 @@ public record Counts(long rowid, long changes, long rowsAffected) {
 
     /** Returns the counts that follow these, after a statement with that result. */
     public Counts after(StatementResult result) {
-        if (result instanceof StatementResult.Changed changed) {
-            return new Counts(changed.lastInsertRowid(), changed.rowsAffected(), changed.rowsAffected());
-        } else if (result instanceof StatementResult.Rows rows) {
-            return rows.rowsAffected() < 0
-                    ? this
-                    : new Counts(rows.lastInsertRowid(), rows.rowsAffected(), rows.rowsAffected());
-        } else if (result instanceof StatementResult.Failed) {
-            return this;
-        }
-        throw new IllegalStateException("unknown result " + result);
+        return switch (result) {
+            case StatementResult.Changed changed ->
+                new Counts(changed.lastInsertRowid(), changed.rowsAffected(), changed.rowsAffected());
+            case StatementResult.Rows rows ->
+                rows.rowsAffected() < 0
+                        ? this
+                        : new Counts(rows.lastInsertRowid(), rows.rowsAffected(), rows.rowsAffected());
+            case StatementResult.Failed _ -> this;
+        };
     }
 }

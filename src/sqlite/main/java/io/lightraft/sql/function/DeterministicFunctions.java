@@ -66,16 +66,16 @@ public final class DeterministicFunctions implements AutoCloseable {
             uuids.reset();
         }
         // Each statement gets its own sequence, so its numbers don't depend on whether another statement was rerun.
-        if (moment.seed() instanceof Seed.Strong seed) {
-            strong.restart(() -> seed.ofStatement(statementNumber));
-            random = strong;
-        } else if (moment.seed() instanceof Seed.Weak seed) {
-            long start = seed.bits() + statementNumber * SplitMix64.GAMMA;
-            // Before version 4 of the rules, one statement's second number was the next statement's first.
-            random = new SplitMix64(rules.separatesRandomNumbers() ? SplitMix64.mix(start) : start);
-        } else {
-            throw new IllegalStateException(
-                    "unsupported seed type: " + moment.seed().getClass());
+        switch (moment.seed()) {
+            case Seed.Strong seed -> {
+                strong.restart(() -> seed.ofStatement(statementNumber));
+                random = strong;
+            }
+            case Seed.Weak seed -> {
+                long start = seed.bits() + statementNumber * SplitMix64.GAMMA;
+                // Before version 4 of the rules, one statement's second number was the next statement's first.
+                random = new SplitMix64(rules.separatesRandomNumbers() ? SplitMix64.mix(start) : start);
+            }
         }
     }
 

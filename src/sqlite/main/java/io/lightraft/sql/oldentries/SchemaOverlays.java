@@ -66,12 +66,11 @@ public final class SchemaOverlays {
 
     private StatementResult answer(SchemaOverlay overlay, StatementResult own) {
         StatementResult answer = overlay.answer().orElse(own);
-        if (answer instanceof StatementResult.Changed changed) {
-            continueAfter(changed.lastInsertRowid(), changed.rowsAffected());
-        } else if (answer instanceof StatementResult.Rows rows) {
-            continueAfter(rows.lastInsertRowid(), rows.rowsAffected());
-        } else {
-            throw new IllegalStateException("only a write that has succeeded can be stood in for: " + answer);
+        switch (answer) {
+            case StatementResult.Changed changed -> continueAfter(changed.lastInsertRowid(), changed.rowsAffected());
+            case StatementResult.Rows rows -> continueAfter(rows.lastInsertRowid(), rows.rowsAffected());
+            case StatementResult.Failed _ ->
+                throw new IllegalStateException("only a write that has succeeded can be stood in for: " + answer);
         }
         return answer;
     }

@@ -26,17 +26,16 @@ public final class RunningHash {
     public static long fold(long before, long index, List<StatementResult> results) {
         long hash = add(before, index);
         for (StatementResult result : results) {
-            if (result instanceof StatementResult.Changed changed) {
-                hash = add(add(add(hash, 1), changed.rowsAffected()), changed.lastInsertRowid());
-            } else if (result instanceof StatementResult.Rows rows) {
-                hash = add(add(add(hash, 2), rows.rowsAffected()), rows.lastInsertRowid());
-                for (List<@Nullable Object> row : rows.rows()) {
-                    hash = foldValues(hash, row.toArray());
+            switch (result) {
+                case StatementResult.Changed changed ->
+                    hash = add(add(add(hash, 1), changed.rowsAffected()), changed.lastInsertRowid());
+                case StatementResult.Rows rows -> {
+                    hash = add(add(add(hash, 2), rows.rowsAffected()), rows.lastInsertRowid());
+                    for (List<@Nullable Object> row : rows.rows()) {
+                        hash = foldValues(hash, row.toArray());
+                    }
                 }
-            } else if (result instanceof StatementResult.Failed failed) {
-                hash = add(add(hash, 3), failed.code());
-            } else {
-                throw new IllegalStateException("can't hash a result of " + result.getClass());
+                case StatementResult.Failed failed -> hash = add(add(hash, 3), failed.code());
             }
         }
         return hash;

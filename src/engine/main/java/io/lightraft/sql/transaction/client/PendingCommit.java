@@ -171,16 +171,14 @@ final class PendingCommit {
     /** Returns the outcome according to this node's state, or null if the state doesn't show it. */
     private @Nullable TransactionReply replyFromLocalState() {
         CommitFate fate = localFate();
-        if (fate instanceof CommitFate.Applied applied) {
-            return TransactionReply.ofCommit(key, applied.results());
-        } else if (fate instanceof CommitFate.Never) {
-            return TransactionReply.of(
-                    Status.GONE,
-                    lastTerm == TransactionFates.ANY_TERM ? TransactionReply.FORGOTTEN : "the leader changed");
-        } else if (fate instanceof CommitFate.Undecided || fate instanceof CommitFate.Forgotten) {
-            return null;
-        }
-        throw new IllegalStateException("unexpected outcome of a COMMIT: " + fate);
+        return switch (fate) {
+            case CommitFate.Applied applied -> TransactionReply.ofCommit(key, applied.results());
+            case CommitFate.Never _ ->
+                TransactionReply.of(
+                        Status.GONE,
+                        lastTerm == TransactionFates.ANY_TERM ? TransactionReply.FORGOTTEN : "the leader changed");
+            case CommitFate.Undecided _, CommitFate.Forgotten _ -> null;
+        };
     }
 
     private CommitFate localFate() {

@@ -97,17 +97,15 @@ final class LockWaits {
      */
     private Optional<Failed> await(LockTable.Answer<Locker> answer, RequestDeadline deadline)
             throws SQLException, TransactionLost, TransactionEndedException {
-        if (answer instanceof LockTable.Deadlock<Locker> deadlock) {
-            throw deadlock(describe(deadlock.cycle()));
-        } else if (answer instanceof LockTable.Refused<Locker> refused) {
-            return Optional.of(notAvailable(refused.avoided(), "NOWAIT"));
-        } else if (answer instanceof LockTable.Queued<Locker> queued) {
-            giveBackWriteLock(queued.pending());
-            return await(queued.pending(), deadline);
-        } else if (answer instanceof LockTable.Granted) {
-            return Optional.empty();
-        }
-        throw new IllegalStateException("unexpected answer of the lock table: " + answer);
+        return switch (answer) {
+            case LockTable.Deadlock<Locker> deadlock -> throw deadlock(describe(deadlock.cycle()));
+            case LockTable.Refused<Locker> refused -> Optional.of(notAvailable(refused.avoided(), "NOWAIT"));
+            case LockTable.Queued<Locker> queued -> {
+                giveBackWriteLock(queued.pending());
+                yield await(queued.pending(), deadline);
+            }
+            case LockTable.Granted _ -> Optional.empty();
+        };
     }
 
     private void giveBackWriteLock(LockTable.Wait<Locker> wait)

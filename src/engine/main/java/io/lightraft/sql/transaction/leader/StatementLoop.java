@@ -224,35 +224,30 @@ final class StatementLoop {
 
     private void carryOut(Decision decision, RequestDeadline until)
             throws SQLException, TransactionLost, TransactionEndedException {
-        if (decision instanceof Escalate escalate) {
-            writer.takeLock(escalate, until);
-            hasJustTakenLock = true;
-        } else if (decision instanceof ExecutionPolicy.Refuse refuse) {
-            answer(refuse.failure());
-        } else if (decision == Run.NOWHERE) {
-            answer(StatementResult.NOTHING);
-        } else if (decision == Run.ON_OWN_CONNECTION) {
-            runOnOwnConnection();
-        } else if (decision == Run.ON_COMMITTED_STATE) {
-            runOnReader(until);
-        } else if (decision == Run.ON_COPIES) {
-            runOnCopies(until);
-        } else if (decision == Run.AS_QUERY) {
-            rehearse();
-        } else if (decision == Run.ONLY_FROM_LOG) {
-            accept(transaction.onOwnConnection(connection -> new Attempt(
-                            record, Workspace.own(connection, /* hasWriteLock= */ true), nextRequest())
-                    .keepRehearsed()));
-        } else if (decision == Run.ON_SHARED_WRITER) {
-            if (ExecutionPolicy.writes(statements.nextText()) || !record.locksRows()) {
-                writer.freshness().awaitForWrite(deadline.get());
-            } else {
-                writer.freshness().awaitConfirmed(deadline.get());
+        switch (decision) {
+            case Escalate escalate -> {
+                writer.takeLock(escalate, until);
+                hasJustTakenLock = true;
             }
-            writer.runShared(this::takeTurn, until);
-            commitDraw();
-        } else {
-            throw new IllegalStateException("unknown decision " + decision);
+            case ExecutionPolicy.Refuse refuse -> answer(refuse.failure());
+            case Run.NOWHERE -> answer(StatementResult.NOTHING);
+            case Run.ON_OWN_CONNECTION -> runOnOwnConnection();
+            case Run.ON_COMMITTED_STATE -> runOnReader(until);
+            case Run.ON_COPIES -> runOnCopies(until);
+            case Run.AS_QUERY -> rehearse();
+            case Run.ONLY_FROM_LOG ->
+                accept(transaction.onOwnConnection(connection -> new Attempt(
+                                record, Workspace.own(connection, /* hasWriteLock= */ true), nextRequest())
+                        .keepRehearsed()));
+            case Run.ON_SHARED_WRITER -> {
+                if (ExecutionPolicy.writes(statements.nextText()) || !record.locksRows()) {
+                    writer.freshness().awaitForWrite(deadline.get());
+                } else {
+                    writer.freshness().awaitConfirmed(deadline.get());
+                }
+                writer.runShared(this::takeTurn, until);
+                commitDraw();
+            }
         }
     }
 
@@ -378,33 +373,31 @@ final class StatementLoop {
 
     private void accept(Outcome outcome) throws SQLException, TransactionLost, TransactionEndedException {
         transaction.checkSize();
-        if (outcome instanceof Outcome.Done done) {
-            answer(done.result());
-        } else if (outcome instanceof Outcome.Drawn done) {
-            drawn = done;
-        } else if (outcome instanceof Outcome.Unfit unfit) {
-            statements.found(unfit.finding());
-        } else if (outcome instanceof Outcome.FallsBack fallback) {
-            statements.fallBack(fallback.cause());
-        } else if (outcome instanceof Outcome.Blocked blocked) {
-            obstacle = blocked;
-        } else if (outcome instanceof Outcome.PrefersTable preferred) {
-            Duration brief = Collections.min(
-                    List.of(TABLE_WAIT, deadline.get().remaining().dividedBy(2)));
-            new LockWaits(writer)
-                    .acquireIfPossible(
-                            preferred.table(), statements.nextText().sql(), RequestDeadline.in(brief, leader.time()));
-            if (transaction.state().writeLock().isEmpty() && leader.stats().isLocked()) {
-                transaction
-                        .locker()
-                        .releaseAfter(lockMark); // the holder of the write lock may be unable to wait for it
+        switch (outcome) {
+            case Outcome.Done done -> answer(done.result());
+            case Outcome.Drawn done -> drawn = done;
+            case Outcome.Unfit unfit -> statements.found(unfit.finding());
+            case Outcome.FallsBack fallback -> statements.fallBack(fallback.cause());
+            case Outcome.Blocked blocked -> obstacle = blocked;
+            case Outcome.PrefersTable preferred -> {
+                Duration brief = Collections.min(
+                        List.of(TABLE_WAIT, deadline.get().remaining().dividedBy(2)));
+                new LockWaits(writer)
+                        .acquireIfPossible(
+                                preferred.table(),
+                                statements.nextText().sql(),
+                                RequestDeadline.in(brief, leader.time()));
+                if (transaction.state().writeLock().isEmpty() && leader.stats().isLocked()) {
+                    transaction
+                            .locker()
+                            .releaseAfter(lockMark); // the holder of the write lock may be unable to wait for it
+                }
             }
-        } else if (outcome instanceof Outcome.LostRace race) {
-            if (lastRace.hasPassed()) {
-                giveUp(LockWaits.timedOut(race.avoided()));
+            case Outcome.LostRace race -> {
+                if (lastRace.hasPassed()) {
+                    giveUp(LockWaits.timedOut(race.avoided()));
+                }
             }
-        } else {
-            throw new IllegalStateException("unexpected outcome of an attempt: " + outcome);
         }
     }
 }

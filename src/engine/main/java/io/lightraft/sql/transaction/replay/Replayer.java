@@ -147,17 +147,16 @@ public final class Replayer {
     }
 
     private void replay(Step step, Predicate<Read> isNeeded) throws SQLException, TransactionEndedException {
-        if (step instanceof Step.Single write) {
-            checkReadsUpTo(write.start().statements(), isNeeded);
-            if (write.text().head().changesSchema()) {
-                record.willChangeSchema(connection);
+        switch (step) {
+            case Step.Single write -> {
+                checkReadsUpTo(write.start().statements(), isNeeded);
+                if (write.text().head().changesSchema()) {
+                    record.willChangeSchema(connection);
+                }
+                connection.continueFrom(write.start().counts());
+                expect(write.expected(), write.text(), () -> runWrite(write.recorded(), /* mayFail= */ write.fails()));
             }
-            connection.continueFrom(write.start().counts());
-            expect(write.expected(), write.text(), () -> runWrite(write.recorded(), /* mayFail= */ write.fails()));
-        } else if (step instanceof Step.Merged writes) {
-            run(writes, isNeeded);
-        } else {
-            throw new IllegalStateException("unknown step " + step);
+            case Step.Merged writes -> run(writes, isNeeded);
         }
     }
 

@@ -104,7 +104,11 @@ class FrameQueueTests {
                         "Join: control, small",
                         "Admission: control, small",
                         "Clock: control, small",
+                        "Stamp: control, small",
                         "StampAnswer: control, small",
+                        "LeaseRequest: control, small",
+                        "LeaseAnswer: control, small",
+                        "Receipt: control, small",
                         "EntryFate: control, small");
     }
 

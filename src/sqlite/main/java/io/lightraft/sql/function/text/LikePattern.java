@@ -207,18 +207,17 @@ public final class LikePattern {
     }
 
     private boolean matches(Item item, int character) {
-        if (item instanceof Item.Letter letter) {
-            int wanted = letter.character();
-            int lower = wanted | 0x20;
-            return wanted == character || ignoresCase && (wanted ^ character) == 0x20 && lower >= 'a' && lower <= 'z';
-        } else if (item instanceof Item.Range range) {
-            return isInRange(character, range.pattern(), range.start());
-        } else if (item instanceof Item.Any) {
-            return true;
-        } else if (item instanceof Item.Never) {
-            return false;
-        }
-        throw new IllegalStateException("unexpected element in a LIKE or GLOB pattern: " + item.getClass());
+        return switch (item) {
+            case Item.Letter letter -> {
+                int wanted = letter.character();
+                int lower = wanted | 0x20;
+                yield wanted == character
+                        || ignoresCase && (wanted ^ character) == 0x20 && lower >= 'a' && lower <= 'z';
+            }
+            case Item.Range range -> isInRange(character, range.pattern(), range.start());
+            case Item.Any _ -> true;
+            case Item.Never _ -> false;
+        };
     }
 
     /**
