@@ -4,8 +4,8 @@ package io.lightraft.sql.transaction;
 enum PlantedRowLockBug {
     // The private schema
 
-    A_TABLE_OF_A_TRIGGER_HAS_NO_HOOKS(
-            "transaction/capture/Capture.java", ": tables.names()", ": List.of(text.table())", "triggers that count"),
+    A_TABLE_OF_A_CASCADE_HAS_NO_HOOKS(
+            "transaction/capture/Capture.java", ": tables.names()", ": List.of(text.table())", "foreign keys"),
 
     // Aliases
     APPLIED_ROWS_SET_OFF_TRIGGERS(
