@@ -8,6 +8,7 @@ import io.lightraft.jdbc.hrana.ServerError;
 import io.lightraft.jdbc.keys.RebuildScript;
 import io.lightraft.jdbc.postgres.Failures;
 import java.io.IOException;
+import java.sql.BatchUpdateException;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.sql.SQLIntegrityConstraintViolationException;
@@ -185,6 +186,16 @@ final class Errors {
         int variant = codeOf(kind, CONSTRAINTS);
         int code = CONSTRAINT | (variant << Byte.SIZE); // the primary code is the low byte of an extended one
         return new SQLIntegrityConstraintViolationException(message, state, code);
+    }
+
+    /** Returns a violation with another message. It replaces the given one, because programs read the root cause. */
+    static SQLException reworded(SQLException violation, String message) {
+        String state = violation.getSQLState();
+        int code = violation.getErrorCode();
+        SQLException reworded = new SQLIntegrityConstraintViolationException(message, state, code);
+        return violation instanceof BatchUpdateException batch
+                ? new BatchUpdateException(message, state, code, batch.getLargeUpdateCounts(), reworded)
+                : reworded;
     }
 
     /** Returns the exception for a request that certainly had no effect: it got no answer, or was refused entirely. */

@@ -8,6 +8,7 @@ import io.lightraft.jdbc.metadata.ColumnsMetaData;
 import io.lightraft.jdbc.metadata.ColumnsMetaData.Origin;
 import io.lightraft.jdbc.postgres.NodeRefusals;
 import io.lightraft.jdbc.postgres.Refusal;
+import io.lightraft.jdbc.postgres.UniqueViolations;
 import io.lightraft.jdbc.postgres.Untranslated;
 import io.lightraft.jdbc.syntax.Dialect;
 import io.lightraft.jdbc.text.Insert;
@@ -98,10 +99,27 @@ class LightraftStatement extends PlainStatement {
         try {
             return runStatements(statements, statement);
         } catch (SQLException e) {
+            SQLException failure = withNameOfKey(e);
             if (!isProbe(statement.parsed())) {
-                abortAfter(e, transaction);
+                abortAfter(failure, transaction);
             }
-            throw e;
+            throw failure;
+        }
+    }
+
+    /** Adds the key's name to a unique violation, in PostgreSQL's mode. Any other failure is returned as it is. */
+    private SQLException withNameOfKey(SQLException failure) {
+        if (connection.compatibility.isEmpty() || !SqlStates.UNIQUE_VIOLATION.equals(failure.getSQLState())) {
+            return failure;
+        }
+        try {
+            Call call = connection.session().call(timeoutSeconds);
+            return UniqueViolations.explain(String.valueOf(failure.getMessage()), connection.queries(call))
+                    .map(message -> Errors.reworded(failure, message))
+                    .orElse(failure);
+        } catch (SQLException e) {
+            failure.addSuppressed(e);
+            return failure;
         }
     }
 
@@ -376,8 +394,9 @@ class LightraftStatement extends PlainStatement {
             executed =
                     startExecution().runBatch(given).stream().map(this::forKeys).toList();
         } catch (SQLException e) {
-            abortAfter(e, transaction);
-            throw e;
+            SQLException failure = withNameOfKey(e);
+            abortAfter(failure, transaction);
+            throw failure;
         } finally {
             running = null;
         }

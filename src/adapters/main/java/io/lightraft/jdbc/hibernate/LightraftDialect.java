@@ -1,5 +1,6 @@
 package io.lightraft.jdbc.hibernate;
 
+import io.lightraft.jdbc.postgres.UniqueViolations;
 import io.lightraft.jdbc.text.ColumnDefaults;
 import io.lightraft.jdbc.value.DeclaredType;
 import java.sql.DatabaseMetaData;
@@ -377,11 +378,13 @@ public class LightraftDialect extends LockingDialect {
         return LightraftDialect::violatedConstraint;
     }
 
-    /** Returns what SQLite reports: the name of a CHECK constraint, or the columns of a key. */
+    /** Returns the name of a constraint, or the columns of a key whose name the message lacks. */
     private static @Nullable String violatedConstraint(SQLException e) {
         String message = String.valueOf(e.getMessage());
         int at = message.indexOf(CONSTRAINT_FAILED);
-        return at < 0 ? null : message.substring(at + CONSTRAINT_FAILED.length());
+        return at < 0
+                ? null
+                : UniqueViolations.keyIn(message).orElse(message.substring(at + CONSTRAINT_FAILED.length()));
     }
 
     @Override
