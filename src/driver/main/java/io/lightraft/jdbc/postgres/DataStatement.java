@@ -180,10 +180,15 @@ final class DataStatement implements DialectRules, Expressions.Context {
                 parameters.cast.put(
                         parameter.number(),
                         type.is(Kind.ARRAY) ? DataType.arrayOf(DataType.ofElements(cast.type())) : type);
-            } else if (node instanceof Binary sum
-                    && "+-".contains(sum.operator())
-                    && types.of(sum).is(Kind.UNKNOWN, Kind.DATE)) {
-                noteParameters(List.of(sum.left(), sum.right()));
+            } else if (node instanceof Cast cast && types.of(cast).isTemporal()) {
+                noteParameters(List.of(cast.value()));
+            } else if (node instanceof Binary operation
+                    && operation.isArithmetic()
+                    && types.of(operation).is(Kind.UNKNOWN, Kind.DATE)) {
+                noteParameters(List.of(operation.left(), operation.right()));
+                if (operation.operator().equals("/")) {
+                    noteIntegers(operation);
+                }
             } else if (node instanceof Call call
                     && types.oneOf(call.choices()).type().is(Kind.DATE)) {
                 noteParameters(call.choices());
@@ -348,6 +353,18 @@ final class DataStatement implements DialectRules, Expressions.Context {
         }
     }
 
+    /** Notes the parameters that keep the type of a quotient unknown, so that it is unknown whether it has a fraction. */
+    private void noteIntegers(Expression value) throws SQLException {
+        if (value instanceof Parameter parameter) {
+            parameters.divided.add(parameter.number());
+        }
+        for (Syntax part : value.children()) {
+            if (part instanceof Expression operand && types.of(operand).is(Kind.UNKNOWN)) {
+                noteIntegers(operand);
+            }
+        }
+    }
+
     /** Notes those within a value, and those that may get there by a name. */
     private void noteParametersOf(Syntax value) {
         for (Syntax node : tree.parameters().isEmpty() ? List.<Syntax>of() : value.insideOut(any -> true)) {
@@ -367,6 +384,10 @@ final class DataStatement implements DialectRules, Expressions.Context {
             return;
         } else if (type.is(Kind.INTEGER)) {
             noteParametersOf(value);
+        } else if (type.is(Kind.DATE, Kind.TIMESTAMP)
+                && !type.isUndeclared()
+                && value.bare() instanceof Expression.Reference) {
+            noteParameters(List.of(value));
         }
         requireKnownDate(value, type);
         expressions.checks.assign(value, column, columns.typeOf(column));

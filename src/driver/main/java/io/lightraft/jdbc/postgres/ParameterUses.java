@@ -25,8 +25,11 @@ final class ParameterUses {
      */
     record Reading(ParameterTypes types, Map<Integer, Object> castValues) {}
 
-    /** Those on whose types the SQL depends: in sums, beside dates, and in values that become integers. */
+    /** Those on whose types the SQL depends: in arithmetic, beside dates, and in values that become integers. */
     final Set<Integer> typed = new HashSet<>();
+
+    /** Those in a quotient. Only there do integers get a type, which would add a check to every {@code n + ?}. */
+    final Set<Integer> divided = new HashSet<>();
 
     /** Those that are computed with a decimal, so that the places of their values count. */
     final Set<Integer> exact = new HashSet<>();
@@ -58,6 +61,11 @@ final class ParameterUses {
         }
         Map<Integer, DataType> types = new HashMap<>(known.types());
         typed.forEach(number -> DataType.ofValue(values.apply(number)).ifPresent(type -> types.put(number, type)));
+        for (int number : divided) {
+            if (values.apply(number) instanceof Integer || values.apply(number) instanceof Long) {
+                types.put(number, DataType.WIDE_INTEGER);
+            }
+        }
         for (Map.Entry<Integer, DataType> given : types.entrySet()) {
             int number = given.getKey();
             if (given.getValue().isInstant()

@@ -1,0 +1,110 @@
+package io.lightraft.jdbc.postgres;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lightraft.jdbc.OneNode;
+import io.lightraft.load.source.SourceServer;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A parameter that meets no column of its own type has the type of its value, as in PostgreSQL. */
+@Tag("thorough")
+class ParameterTypesTests {
+
+    private static OneNode node;
+    private static Connection postgres;
+    private static Connection lightraft;
+
+    @BeforeAll
+    static void connect(@TempDir Path directory) throws Exception {
+        node = OneNode.shared();
+        postgres = DriverManager.getConnection(SourceServer.postgres(directory).newDatabase());
+        lightraft = node.connect("?compatibility=postgresql-15");
+        for (Connection each : List.of(postgres, lightraft)) {
+            try (Statement statement = each.createStatement()) {
+                statement.execute("SET TIME ZONE 'Europe/Berlin'");
+                statement.execute("CREATE TABLE sale(n int, cents bigint, at timestamptz, local timestamp)");
+                statement.execute("INSERT INTO sale(n, cents) VALUES (100, 1999)");
+            }
+        }
+    }
+
+    @AfterAll
+    static void close() throws SQLException {
+        postgres.close();
+        lightraft.close();
+        node.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT floor(n * ?) FROM sale",
+                "SELECT ceil(? * n) FROM sale",
+                "SELECT floor(? / 0.05)",
+                "SELECT floor(? * 100 / ?)",
+                "SELECT count(*) FROM sale WHERE n * ? IN (115, 7, 700)",
+                "SELECT (n * ?)::text FROM sale",
+                "SELECT round(sum(cents) / ?, 3) FROM sale WHERE n > 0",
+                "SELECT floor(10 * (sum(cents) * ? / 100)) FROM sale",
+                "SELECT floor(10 * (sum(cents) / nullif(count(*) * ?, 0))) FROM sale",
+                "SELECT floor(10 * (floor(n) / ?)) FROM sale",
+                "SELECT floor(10 * (sum(n) / ?)) FROM sale",
+                "WITH given AS (SELECT ? AS rate) SELECT floor(n * rate) FROM sale, given",
+                "SELECT floor(n * rate) FROM sale, (VALUES (?)) given(rate)"
+            })
+    void aNumberIsComputedWithAsItsClassSays(String sql) throws SQLException {
+        for (Object value : List.of(new BigDecimal("1.15"), new BigDecimal("0.07"), 7, 7L)) {
+            assertThat(new BigDecimal(answer(lightraft, sql, value)))
+                    .as("with %s", value)
+                    .isEqualByComparingTo(answer(postgres, sql, value));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "WITH given AS (SELECT ? AS t) SELECT t::date::text FROM given",
+                "SELECT t::timestamptz::text FROM (VALUES (?), (?)) given(t)",
+                "SELECT (SELECT ?)::timestamp::text",
+                "UPDATE sale SET at = t, local = t FROM (VALUES (?)) given(t) RETURNING at || ' ' || local",
+                "UPDATE sale SET local = t, at = t FROM (SELECT ? AS t) given RETURNING at || ' ' || local"
+            })
+    void aTimeKeepsItsKindThroughASubquery(String sql) throws SQLException {
+        for (Object value : List.of(
+                OffsetDateTime.parse("2026-06-30T22:30Z"),
+                LocalDateTime.parse("2026-07-01T00:30"),
+                LocalDate.parse("2026-07-01"))) {
+            assertThat(answer(lightraft, sql, value)).as("with %s", value).isEqualTo(answer(postgres, sql, value));
+        }
+    }
+
+    /** Gives all parameters the same value. */
+    private static String answer(Connection connection, String sql, Object value) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            for (int i = 1; i <= sql.chars().filter(c -> c == '?').count(); i++) {
+                statement.setObject(i, value);
+            }
+            try (ResultSet rows = statement.executeQuery()) {
+                rows.next();
+                return rows.getString(1);
+            }
+        }
+    }
+}
