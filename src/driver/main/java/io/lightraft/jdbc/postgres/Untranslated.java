@@ -85,7 +85,7 @@ public final class Untranslated {
             Construct.call("TO_DATE|PARSEDATETIME", "Cast a text in ISO 8601, as in '2026-03-01'::date."),
             Construct.call(
                     "TO_TIMESTAMP",
-                    "Cast a text in ISO 8601, or write timestamp '1970-01-01' + seconds * INTERVAL '1 second'."),
+                    "Cast a text in ISO 8601, or write timestamptz '1970-01-01 00:00Z' + seconds * INTERVAL '1 second'."),
             Construct.call(
                     "MAKE_DATE|MAKE_TIMESTAMP",
                     "Write date '2000-01-01' + make_interval(year - 2000, month - 1, 0, day - 1)."),
