@@ -112,7 +112,9 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
     static final DataType BOOLEAN = plain(Kind.BOOLEAN, "BOOLEAN").limited("BOOLEAN", value -> value + " IN (0, 1)");
 
     static final DataType ARRAY = plain(Kind.ARRAY, "JSON ARRAY TEXT")
-            .limited("JSON ARRAY", value -> "json_valid(" + value + ") AND " + value + " GLOB '[[]*'");
+            .limited(
+                    "JSON ARRAY",
+                    value -> value + " IS NULL OR json_valid(" + value + ") AND " + value + " GLOB '[[]*'");
 
     private static final int BITS_OF_REAL = 24;
     private static final String BITS = " BITS";

@@ -9,6 +9,7 @@ import io.lightraft.jdbc.OneNode;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.sqlite.Function;
 
 /** A column of {@code postgresql-15} takes from any client what a driver would store in it, and nothing else. */
 class FormCheckTests {
@@ -96,6 +98,26 @@ class FormCheckTests {
 
         assertThat(errorOf("INSERT INTO t VALUES(x''), (NULL)")).isEmpty();
         assertThat(errorOf("UPDATE t SET v = 'x00ff'")).contains("v fits BYTEA");
+    }
+
+    @Test
+    void anOlderSqliteTakesTheNullsOfADump() throws Exception {
+        run(application, "CREATE TABLE t(tags text[], doc jsonb, token uuid)");
+        String definition =
+                operator.rows("SELECT sql FROM sqlite_schema WHERE name = 't'").getFirst();
+        Function falseForNull = new Function() { // as before SQLite 3.42
+                    @Override
+                    protected void xFunc() throws SQLException {
+                        result(value_text(0) == null ? 0 : 1);
+                    }
+                };
+
+        try (Connection older = DriverManager.getConnection("jdbc:sqlite::memory:");
+                Statement statement = older.createStatement()) {
+            Function.create(older, "json_valid", falseForNull, 1, Function.FLAG_DETERMINISTIC);
+            statement.execute(definition);
+            assertThat(statement.executeUpdate("INSERT INTO t DEFAULT VALUES")).isOne();
+        }
     }
 
     static long[] seeds() {
