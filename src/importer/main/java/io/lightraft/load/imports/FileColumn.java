@@ -33,9 +33,7 @@ final class FileColumn {
     final TargetKind kind;
     private final Syntax syntax;
 
-    /** Whether the table is one for {@code compatibility=postgresql-15}, whose values must have the driver's forms. */
-    private final boolean needsForm;
-
+    private final ValueForm form;
     private final Optional<TimestampLimit> timestampLimit;
     private final OptionalInt scale;
     private ColumnProfile profile;
@@ -47,7 +45,7 @@ final class FileColumn {
             Affinity affinity,
             TargetKind kind,
             Syntax syntax,
-            boolean needsForm,
+            ValueForm form,
             Optional<TimestampLimit> timestampLimit) {
         this.timestampLimit = timestampLimit;
         this.name = name;
@@ -55,7 +53,7 @@ final class FileColumn {
         this.affinity = affinity;
         this.kind = kind;
         this.syntax = syntax;
-        this.needsForm = needsForm;
+        this.form = form;
         scale = target != null && kind == TargetKind.DECIMAL ? scaleOf(target.type()) : OptionalInt.empty();
         profile = new ColumnProfile(kind);
     }
@@ -90,7 +88,7 @@ final class FileColumn {
     Object convert(long line, Object value) {
         Object converted = asDecided(
                 line, timestampLimit.map(limit -> fitted(value, limit)).orElse(value));
-        return needsForm && converted != null ? inForm(line, converted) : converted;
+        return form != ValueForm.NONE && converted != null ? form.apply(inForm(line, converted)) : converted;
     }
 
     private static Object fitted(Object value, TimestampLimit limit) {
@@ -105,7 +103,10 @@ final class FileColumn {
     /** What can't be given the form stays as it is, for the column's CHECK to refuse. */
     private Object inForm(long line, Object value) {
         if (value instanceof String text) {
-            return Objects.requireNonNullElse(kind.toDriverForm().apply(text, /* isQuoted= */ false), text);
+            Object stored = kind == TargetKind.BOOLEAN
+                    ? kind.truthValue(text)
+                    : kind.toDriverForm().apply(text, /* isQuoted= */ false);
+            return Objects.requireNonNullElse(stored, text);
         } else if (value instanceof Double real && Double.isFinite(real) && scale.isPresent()) {
             double rounded = BigDecimal.valueOf(real)
                     .setScale(scale.getAsInt(), RoundingMode.HALF_UP)

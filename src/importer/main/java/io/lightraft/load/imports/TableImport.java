@@ -223,7 +223,7 @@ final class TableImport {
                     affinity,
                     kind,
                     source.syntax(),
-                    existing != null && existing.isForPostgresql(),
+                    existing == null || target == null ? ValueForm.NONE : existing.form(target),
                     limit));
         }
     }

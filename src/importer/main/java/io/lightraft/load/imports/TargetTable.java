@@ -67,8 +67,10 @@ record TargetTable(
         return definition.type() == SchemaObject.Type.VIEW;
     }
 
-    boolean isForPostgresql() {
-        return SqlDialect.ofTables(List.of(definition.sql())).orElseThrow() == SqlDialect.POSTGRESQL;
+    ValueForm form(TableColumn column) {
+        return SqlDialect.ofTables(List.of(definition.sql())).orElseThrow() == SqlDialect.POSTGRESQL
+                ? ValueForm.of(column.name(), definition.sql())
+                : ValueForm.NONE;
     }
 
     Optional<TimestampLimit> timestampLimit(TableColumn column) {

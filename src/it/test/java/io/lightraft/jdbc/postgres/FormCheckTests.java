@@ -11,6 +11,7 @@ import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.sql.Timestamp;
@@ -247,6 +248,22 @@ class FormCheckTests {
         assertThat(operator.rows("SELECT balance, due FROM account, tax")).containsExactly("0.3|0.04");
         assertThatThrownBy(() -> run(application, "ALTER TABLE tax ALTER due TYPE numeric(8, 4)"))
                 .hasMessageContaining("the trigger paid");
+    }
+
+    @Test
+    void theApplicationFindsWhatAnImportHasStored() throws Exception {
+        run(application, "CREATE TABLE t(weight real, code char(3), sold boolean)");
+
+        for (String options : List.of("", "&exact")) {
+            operator.post("/db/import?table=t" + options, "weight,code,sold\n0.1,\"a  \",true\n");
+        }
+
+        try (Statement query = application.createStatement();
+                ResultSet row = query.executeQuery(
+                        "SELECT count(*) FROM t WHERE weight = 0.1::real AND length(code) = 1 AND sold")) {
+            row.next();
+            assertThat(row.getInt(1)).isEqualTo(2);
+        }
     }
 
     @Test
