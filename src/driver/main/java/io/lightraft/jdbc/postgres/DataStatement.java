@@ -190,9 +190,9 @@ final class DataStatement implements DialectRules, Expressions.Context {
                     noteIntegers(operation);
                 }
             } else if (node instanceof Call call
-                    && types.oneOf(call.choices()).type().is(Kind.DATE)) {
+                    && types.oneOf(call.choices()).type().is(Kind.DATE, Kind.INTEGER)) {
                 noteParameters(call.choices());
-            } else if (node instanceof Case choice && types.of(choice).is(Kind.DATE)) {
+            } else if (node instanceof Case choice && types.of(choice).is(Kind.DATE, Kind.INTEGER)) {
                 noteParameters(choice.results());
             } else if (node instanceof From from) {
                 new TimeComparisons(expressions).checkJoins(from);

@@ -58,6 +58,8 @@ class ParameterTypesTests {
                 "SELECT floor(n * ?) FROM sale",
                 "SELECT ceil(? * n) FROM sale",
                 "SELECT floor(? / 0.05)",
+                "SELECT floor(n * coalesce(?, 1)) FROM sale",
+                "SELECT floor(n * CASE WHEN n > 0 THEN ? ELSE 1 END) FROM sale",
                 "SELECT floor(? * 100 / ?)",
                 "SELECT count(*) FROM sale WHERE n * ? IN (115, 7, 700)",
                 "SELECT (n * ?)::text FROM sale",
