@@ -21,7 +21,7 @@ final class TypedStatements {
 
     /** Where a result may be SQLite's instead of PostgreSQL's, with the words in which the manual says so. */
     enum Limit {
-        FLOATING_POINT("Arithmetic in a native query stays floating point"),
+        FLOATING_POINT("A native query computes in floating point"),
         SAME_COLUMN("between rows of one column"),
         CAST("SQLite turns them into a number");
 
