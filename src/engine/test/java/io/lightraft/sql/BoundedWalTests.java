@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The write-ahead log beside readers. A report here is a query whose client takes its rows when the test says so. */
 @Tag("thorough")
+@Tag("timing") // nobody waits for a report that is five seconds old
 class BoundedWalTests {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
