@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads JSON as strictly as PostgreSQL, and writes it as {@code jsonb} does. {@link JsonSql} does that for computed values. */
-final class JsonText {
+public final class JsonText {
 
     /** SQLite's functions take no deeper JSON. */
     private static final int MAX_DEPTH = 1_000;
@@ -37,7 +37,7 @@ final class JsonText {
     }
 
     /** Returns the one form of a value: with sorted keys, of which the last of two alike stays. */
-    static String canonical(String json) throws SQLException {
+    public static String canonical(String json) throws SQLException {
         JsonText reader = new JsonText(json);
         String value = reader.value(0);
         if (reader.next() >= 0) {

@@ -252,15 +252,19 @@ class FormCheckTests {
 
     @Test
     void theApplicationFindsWhatAnImportHasStored() throws Exception {
-        run(application, "CREATE TABLE t(weight real, code char(3), sold boolean)");
+        run(application, "CREATE TABLE t(weight real, code char(3), sold boolean, doc jsonb)");
 
         for (String options : List.of("", "&exact")) {
-            operator.post("/db/import?table=t" + options, "weight,code,sold\n0.1,\"a  \",true\n");
+            operator.post("/db/import?table=t" + options, """
+                    weight,code,sold,doc
+                    0.1,"a  ",true,"{""b"":1,""a"":[2,3]}"
+                    """);
         }
 
         try (Statement query = application.createStatement();
                 ResultSet row = query.executeQuery(
-                        "SELECT count(*) FROM t WHERE weight = 0.1::real AND length(code) = 1 AND sold")) {
+                        "SELECT count(*) FROM t WHERE weight = 0.1::real AND length(code) = 1 AND sold"
+                                + " AND doc = '{\"a\": [2, 3], \"b\": 1}'")) {
             row.next();
             assertThat(row.getInt(1)).isEqualTo(2);
         }
