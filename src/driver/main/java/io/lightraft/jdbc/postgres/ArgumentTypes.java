@@ -81,6 +81,12 @@ final class ArgumentTypes {
         }
     }
 
+    /** Whether it computes with its first argument, so that it matters whether that is a decimal. */
+    static boolean takesNumber(Call call) {
+        List<Takes> row = ROWS.getOrDefault(call.function(), List.of());
+        return !row.isEmpty() && (row.getFirst() == Takes.NUMBER || row.getFirst() == Takes.AMOUNT);
+    }
+
     /** The translation or the node refuses a call that has too few arguments. */
     static void require(Call call, Types types, SyntaxTree tree) throws SQLException {
         List<Takes> row = ROWS.get(call.function());

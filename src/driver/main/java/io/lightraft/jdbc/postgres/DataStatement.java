@@ -189,6 +189,8 @@ final class DataStatement implements DialectRules, Expressions.Context {
                 if (operation.operator().equals("/")) {
                     noteIntegers(operation);
                 }
+            } else if (node instanceof Call call && ArgumentTypes.takesNumber(call)) {
+                noteParameters(call.arguments());
             } else if (node instanceof Call call
                     && types.oneOf(call.choices()).type().is(Kind.DATE, Kind.INTEGER)) {
                 noteParameters(call.choices());

@@ -58,6 +58,13 @@ class ParameterTypesTests {
                 "SELECT floor(n * ?) FROM sale",
                 "SELECT ceil(? * n) FROM sale",
                 "SELECT floor(? / 0.05)",
+                "SELECT round(?, 2)",
+                "SELECT round(abs(?), 1)",
+                "SELECT floor(100 * abs(?))",
+                "SELECT round(coalesce(?, ?), 2)",
+                "SELECT floor(100 * greatest(?, ?))",
+                "SELECT floor(100 * sum(?)) FROM sale",
+                "SELECT mod(?, 0.05)",
                 "SELECT floor(n * coalesce(?, 1)) FROM sale",
                 "SELECT floor(n * CASE WHEN n > 0 THEN ? ELSE 1 END) FROM sale",
                 "SELECT floor(? * 100 / ?)",
@@ -72,7 +79,7 @@ class ParameterTypesTests {
                 "SELECT floor(n * rate) FROM sale, (VALUES (?)) given(rate)"
             })
     void aNumberIsComputedWithAsItsClassSays(String sql) throws SQLException {
-        for (Object value : List.of(new BigDecimal("1.15"), new BigDecimal("0.07"), 7, 7L)) {
+        for (Object value : List.of(new BigDecimal("1.15"), new BigDecimal("0.07"), new BigDecimal("1.005"), 7, 7L)) {
             assertThat(new BigDecimal(answer(lightraft, sql, value)))
                     .as("with %s", value)
                     .isEqualByComparingTo(answer(postgres, sql, value));
