@@ -432,8 +432,10 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     public void setSchema(@Nullable String schema) throws SQLException {
         checkOpen();
         select(SchemaNames.Level.SCHEMA, schema);
-        String chosen = schema == null || SchemaNames.isDefault(schema) ? "" : schema.strip();
-        compatibility.ifPresent(option -> option.variables.chooseSchema(chosen));
+        List<String> path = schema == null || schema.isBlank() || SchemaNames.isDefault(schema)
+                ? List.of()
+                : List.of(schema.strip());
+        compatibility.ifPresent(option -> option.variables.setPath(path));
     }
 
     @Override

@@ -76,9 +76,9 @@ public final class SchemaValidation implements ValidatingVisitorGenerator {
             return;
         }
         SessionVariables variables = database.jdbc().unwrap(Compatibility.class).variables;
-        String chosen = variables.chosenSchema();
+        List<String> path = variables.path();
         database.jdbc().setSchema(schema);
-        variables.chooseSchema(chosen);
+        variables.setPath(path);
         variables.nameDefaultSchema(schema);
     }
 

@@ -30,6 +30,10 @@ public final class SessionVariables {
     private record Values(
             List<String> path, long lockMillis, long statementMillis, boolean isReplica, Optional<ZoneId> zone) {
         static final Values DEFAULT = new Values(List.of(), 0, 0, false, Optional.empty());
+
+        Values withPath(List<String> schemas) {
+            return new Values(schemas, lockMillis, statementMillis, isReplica, zone);
+        }
     }
 
     private final ZoneId defaultZone;
@@ -42,7 +46,6 @@ public final class SessionVariables {
     private long transaction = -1;
 
     private String defaultSchema = "";
-    private String chosenSchema = "";
     private boolean servesLiquibase;
 
     /** Whether {@link #switchForeignKeys} has turned them off. */
@@ -107,18 +110,20 @@ public final class SessionVariables {
         return defaultSchema;
     }
 
-    /** Makes a schema the path unless SET gives one, as JDBC's {@code setSchema} does; "" for none. */
-    public void chooseSchema(String name) {
-        chosenSchema = name.toLowerCase(Locale.ROOT);
+    /** Sets the session's search path as SET does, for JDBC's {@code setSchema}. An empty one is the default. */
+    public void setPath(List<String> schemas) {
+        List<String> path =
+                schemas.stream().map(name -> name.toLowerCase(Locale.ROOT)).toList();
+        ofSession = ofSession.withPath(path);
+        ofTransaction = ofTransaction.withPath(path);
     }
 
-    public String chosenSchema() {
-        return chosenSchema;
+    public List<String> path() {
+        return ofSession.path;
     }
 
     SearchPath searchPath() {
-        List<String> path = current().path;
-        return new SearchPath(path.isEmpty() && !chosenSchema.isEmpty() ? List.of(chosenSchema) : path, defaultSchema);
+        return new SearchPath(current().path, defaultSchema);
     }
 
     /** The modes of transactions are a {@link TransactionCommand}, or the node's. */
@@ -189,7 +194,7 @@ public final class SessionVariables {
                         .map(schema -> schema.toLowerCase(Locale.ROOT))
                         .filter(schema -> !schema.matches("|\\$user|pg_catalog|pg_temp"))
                         .toList();
-                return old -> new Values(path, old.lockMillis, old.statementMillis, old.isReplica, old.zone);
+                return old -> old.withPath(path);
             }
             case "lock_timeout" -> {
                 long millis = millis(value);

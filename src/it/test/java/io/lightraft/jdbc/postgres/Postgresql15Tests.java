@@ -263,6 +263,24 @@ class Postgresql15Tests {
     }
 
     @Test
+    void ofSetSchemaAndSetTheLaterOneGivesThePath() throws SQLException {
+        db.execute("SET search_path TO north");
+        connection.setSchema("south");
+        db.execute("CREATE TABLE after_set_schema(id int)");
+        db.execute("SET search_path TO north; CREATE TABLE after_set(id int)");
+        connection.setSchema("public");
+        db.execute("CREATE TABLE after_public(id int)");
+        connection.setSchema("south");
+        db.execute("RESET search_path; CREATE TABLE after_reset(id int)");
+
+        assertThat(db.queryForList("""
+                        SELECT table_schema || '.' || table_name FROM information_schema.tables
+                        WHERE table_name LIKE 'after%'""", String.class))
+                .containsExactlyInAnyOrder(
+                        "south.after_set_schema", "north.after_set", "public.after_public", "public.after_reset");
+    }
+
+    @Test
     void hibernateGetsOurDialectAndSortsNullLast() {
         db.execute(
                 "CREATE TABLE task(rank int, id bigserial PRIMARY KEY); CREATE TABLE note(id bigint PRIMARY KEY); CREATE SEQUENCE note_seq INCREMENT 50");
