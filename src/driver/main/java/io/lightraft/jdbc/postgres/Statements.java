@@ -104,6 +104,19 @@ final class Statements {
         boolean replaces = words.accept("OR REPLACE");
         String lifetime = words.accept(TEMPORARY) ? "TEMP " : "";
         words.accept("UNLOGGED", "MEMORY", "CACHED");
+        Cursor created = words.ahead();
+        try {
+            create(words, sql, lifetime, replaces);
+        } catch (SQLSyntaxErrorException e) {
+            if (lifetime.isEmpty() && created.accept("TABLE", "VIEW", "SEQUENCE", "TYPE")) {
+                created.accept("IF NOT EXISTS");
+                tables.refuseIfInAnotherSchema(created.qualifiedName()); // SQLite says only that the name exists
+            }
+            throw e;
+        }
+    }
+
+    private void create(Cursor words, String sql, String lifetime, boolean replaces) throws SQLException {
         if (words.accept("TABLE")) {
             createTable(words, lifetime + "TABLE");
         } else if (words.accept("VIEW")) {

@@ -89,6 +89,11 @@ final class Tables {
         return exists(name, path.first(), true);
     }
 
+    /** Refuses a new object whose name is taken in another schema, where PostgreSQL would have both. */
+    void refuseIfInAnotherSchema(Name created) throws SQLException {
+        isCreated(created);
+    }
+
     /** An index is in the schema of its table. */
     private boolean exists(Name name, SearchPath searched, boolean isConditional) throws SQLException {
         List<String> definitions = schema.names("""

@@ -280,6 +280,24 @@ class Postgresql15Tests {
                         "south.after_set_schema", "north.after_set", "public.after_public", "public.after_reset");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "TABLE x(id int)",
+                "TABLE x AS SELECT 1 AS id",
+                "VIEW x AS SELECT 1",
+                "SEQUENCE x",
+                "TYPE x AS ENUM ('a')"
+            })
+    void aNameThatAnotherSchemaHasIsRefusedWithThatReason(String object) {
+        db.execute("SET search_path TO north; CREATE " + object);
+        assertThatThrownBy(() -> db.execute("CREATE " + object)).rootCause().hasMessageContaining("already exists");
+
+        assertThatThrownBy(() -> db.execute("SET search_path TO south; CREATE " + object))
+                .rootCause()
+                .hasMessageContainingAll("no schemas", "created in the schema north");
+    }
+
     @Test
     void hibernateGetsOurDialectAndSortsNullLast() {
         db.execute(
