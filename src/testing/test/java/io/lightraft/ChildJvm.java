@@ -32,7 +32,7 @@ public final class ChildJvm {
 
     /** Returns the command that runs the packaged program from a class archive, as its start script does. */
     public static List<String> lightraft(String... options) {
-        List<String> command = java("-Xmx256m", "-XX:SharedArchiveFile=" + archive());
+        List<String> command = java("-Xmx256m", "-Xlog:aot=off", "-XX:AOTCache=" + archive());
         command.addAll(List.of(options));
         command.addAll(program());
         return command;
@@ -57,7 +57,7 @@ public final class ChildJvm {
             if (!Files.exists(archive)
                     || Files.getLastModifiedTime(archive).compareTo(Files.getLastModifiedTime(LIB)) < 0) {
                 Files.deleteIfExists(archive);
-                List<String> command = java("-Xmx256m", "-Xlog:disable", "-XX:ArchiveClassesAtExit=" + archive);
+                List<String> command = java("-Xmx256m", "-Xlog:disable", "-XX:AOTCacheOutput=" + archive);
                 command.addAll(program());
                 command.add("train");
                 Process training = new ProcessBuilder(command)

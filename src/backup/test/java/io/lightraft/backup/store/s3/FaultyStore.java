@@ -100,6 +100,7 @@ final class FaultyStore implements AutoCloseable {
             exchange.sendResponseHeaders(range == null ? 200 : 206, body.length - from);
             try (OutputStream out = exchange.getResponseBody()) {
                 out.write(body, from, Math.min(after, body.length - from));
+                out.flush(); // closing an incomplete body drops what is buffered
             }
         };
     }
