@@ -307,7 +307,10 @@ class LightraftProcessTests {
 
     private void assertRefused(Process process, String phrase) throws Exception {
         assertThat(process.waitFor(60, TimeUnit.SECONDS)).as("it ends").isTrue();
-        assertThat(errors()).hasLineCount(1).contains(phrase);
+        assertThat(errors().lines().filter(line -> !line.startsWith("WARNING: java.io.tmpdir"))) // the JVM's own
+                .singleElement()
+                .asString()
+                .contains(phrase);
         assertThat(output()).isEmpty();
         assertThat(process.exitValue()).isEqualTo(1);
     }
