@@ -37,7 +37,7 @@ class AddedColumnsTests {
     }
 
     private final OneNode node = OneNode.shared();
-    private final Units units = new Units(node.url);
+    private final Units units = new Units(node.url + "?types=sqlite");
 
     @AfterEach
     void stop() {

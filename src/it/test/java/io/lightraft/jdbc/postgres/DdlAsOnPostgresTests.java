@@ -85,6 +85,7 @@ class DdlAsOnPostgresTests {
         SoftAssertions softly = new SoftAssertions();
         try (OneNode node = OneNode.shared();
                 Connection lightraft = node.connect("?compatibility=postgresql-15")) {
+            answer(lightraft, "SET TIME ZONE 'UTC'", List.of());
             for (String line : lines) {
                 boolean fails = line.startsWith(FAILS);
                 String sql = fails ? line.substring(FAILS.length()) : line;
