@@ -135,9 +135,9 @@ class PrivateValuesTests {
             http().post(path, "{\"name\": " + MARK, "Content-Type", "application/json");
         }
         try (Socket socket = new Socket("127.0.0.1", files.http(0))) {
-            String request = "GET /db/query?q=SELECT|" + MARK + " HTTP/1.1\r\nHost: localhost\r\n\r\n";
+            String request = "GET /db/query?q=SELECT\1" + MARK + " HTTP/1.1\r\nHost: localhost\r\n\r\n";
             socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
-            assertThat(socket.getInputStream().read()).isPositive();
+            assertThat(socket.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 400");
         }
     }
 

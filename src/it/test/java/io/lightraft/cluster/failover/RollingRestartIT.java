@@ -42,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * -Drestart.rounds=10} to get figures.
  */
 @Tag("thorough")
+@Tag("timing") // the driver leaves a node that stalls for two seconds
 class RollingRestartIT {
 
     private static final int ROUNDS = Integer.getInteger("restart.rounds", 1);
