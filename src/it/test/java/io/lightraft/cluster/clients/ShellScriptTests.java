@@ -303,7 +303,8 @@ class ShellScriptTests {
                         INSERT INTO t(a) VALUES($$after$$);
                         """;
             }));
-            assertThat(run.errors).contains("SQLState 40001", "Connected to");
+            // It is 08001 if the driver has noticed the closed socket before it sends the statement.
+            assertThat(run.errors).containsPattern("SQLState (40001|08001)").contains("Connected to");
             assertThat(run.out).isEqualTo("Asia/Tokyo\n");
             assertThat(rows()).containsExactly("after");
         } finally {
