@@ -1,5 +1,7 @@
 package io.lightraft.cluster.upgrade;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -9,6 +11,9 @@ class MixedReleasesIT extends UpgradeTestSupport {
 
     @Test
     void newClusterOfMixedReleasesCanGoBackAndThenUpgrade() throws Exception {
+        // The founders of a cluster need the same seeds, and the default of this one has changed.
+        Path toml = cluster.files.toml();
+        Files.writeString(toml, Files.readString(toml).replace("[driver]\n", "[driver]\nforeignKeys = false\n"));
         start(newJar, newJar, oldJar);
         startClientsOfAllNodes();
         startClientsOfNode(0);
