@@ -117,7 +117,8 @@ class TimeValuesAsOnPostgresTests {
     void eachSetterAndGetterConvertsAsInPostgresql(String zone) throws Exception {
         TimeZone.setDefault(TimeZone.getTimeZone(zone));
         String database = server.newDatabase();
-        for (long seed : Seeds.upTo(4)) {
+        long[] seeds = Seeds.upTo(4);
+        for (long seed : seeds) {
             Random random = new Random(seed * 31 + zone.hashCode());
             String stored = oneOf(random, List.of("UTC", "UTC", "%2B05:30"));
             // From its sixth run on, PostgreSQL's driver would read a statement's times in another way.
@@ -140,7 +141,7 @@ class TimeValuesAsOnPostgresTests {
         assertThat(differences)
                 .withFailMessage(() -> String.join("\n", differences.values()))
                 .isEmpty();
-        assertThat(agreements).isGreaterThan(500);
+        assertThat(agreements).isGreaterThan(125 * seeds.length);
     }
 
     private void compare(String type, Random random, ZoneId session) throws SQLException {
