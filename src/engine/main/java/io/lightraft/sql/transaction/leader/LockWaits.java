@@ -104,7 +104,7 @@ final class LockWaits {
                 giveBackWriteLock(queued.pending());
                 yield await(queued.pending(), deadline);
             }
-            case LockTable.Granted _ -> Optional.empty();
+            case LockTable.Granted<Locker> _ -> Optional.empty();
         };
     }
 
