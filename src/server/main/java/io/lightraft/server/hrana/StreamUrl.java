@@ -31,12 +31,10 @@ final class StreamUrl {
     }
 
     /** This server's URL without a path, as the client sees it, from behind a proxy too. */
+    @SuppressWarnings("deprecation") // its successor is not in all versions that the starter runs on
     static UriComponentsBuilder ofServer(HttpServletRequest request) {
         ServletServerHttpRequest seen = new ServletServerHttpRequest(request);
-        ForwardedHeaderUtils.ForwardedInfo forwarded = seen.getHeaders().containsHeader("Forwarded")
-                ? ForwardedHeaderUtils.parseStandardHeader(seen.getURI(), seen.getHeaders())
-                : ForwardedHeaderUtils.parseXForwardedHeaders(seen.getURI(), seen.getHeaders());
-        UriComponentsBuilder url = forwarded.uriComponentsBuilder();
+        UriComponentsBuilder url = ForwardedHeaderUtils.adaptFromForwardedHeaders(seen.getURI(), seen.getHeaders());
         if (url.build().getHost() == null) { // URI finds no host in a name with underscores
             url.host(request.getServerName()).port(request.getServerPort());
         }
