@@ -194,7 +194,9 @@ final class Types {
                         && Typed.of(type).places.equals(Typed.of(next).places);
                 boolean isSingle =
                         (type.isSingle() && !next.is(Kind.FLOAT)) || (next.isSingle() && !type.is(Kind.FLOAT));
-                type = hasOneScale ? type : isSingle ? DataType.REAL : common(type, next);
+                if (!hasOneScale) {
+                    type = isSingle ? DataType.REAL : common(type, next);
+                }
             } else if (type.is(Kind.TEXT) && DictionaryOrder.holdsFor(next)) {
                 type = next;
             }
@@ -271,7 +273,10 @@ final class Types {
                 int bits = Decimals.parse(literal.value())
                         .map(number -> number.toBigInteger().bitLength())
                         .orElse(Integer.SIZE);
-                yield bits < Integer.SIZE ? DataType.INTEGER : bits < Long.SIZE ? DataType.BIGINT : DataType.NUMERIC;
+                if (bits < Integer.SIZE) {
+                    yield DataType.INTEGER;
+                }
+                yield bits < Long.SIZE ? DataType.BIGINT : DataType.NUMERIC;
             }
             case DECIMAL -> {
                 Matcher number = PLAIN_DECIMAL.matcher(literal.value());
