@@ -57,7 +57,9 @@ class ArchitectureTests {
             entry("node", Set.of("common", "raft", "node.storage", "node.transport")),
             entry("sql", Set.of("common", "node", "raft")), // Raft only for the membership that the api carries
             entry("backup", Set.of("common", "node", "node.storage", "raft", "sql")),
-            entry("load", Set.of("common", "node", "sql", "backup", "jdbc")), // the forms in which the driver stores values
+            entry(
+                    "load",
+                    Set.of("common", "node", "sql", "backup", "jdbc")), // the forms in which the driver stores values
             entry("load.source", Set.of("sql", "backup", "jdbc")),
             entry("server", Set.of("common", "node", "sql")),
             entry("server.access", Set.of("common", "node", "sql")),
