@@ -31,7 +31,7 @@ final class StreamUrl {
     }
 
     /** This server's URL without a path, as the client sees it, from behind a proxy too. */
-    @SuppressWarnings("deprecation") // its successor is not in all versions that the starter runs on
+    @SuppressWarnings("removal") // its successor is not in all versions that the starter runs on
     static UriComponentsBuilder ofServer(HttpServletRequest request) {
         ServletServerHttpRequest seen = new ServletServerHttpRequest(request);
         UriComponentsBuilder url = ForwardedHeaderUtils.adaptFromForwardedHeaders(seen.getURI(), seen.getHeaders());
