@@ -38,6 +38,7 @@ class LeaderFailoverTests {
         dead.crash();
         List<SimulatedCluster.Node> survivors =
                 cluster.nodes.values().stream().filter(node -> node != dead).toList();
+        survivors.forEach(node -> node.writeTicks = 1); // a disk that stalls for a whole turn does split the vote
         survivors.forEach(node -> node.core.presumedDead(dead.member.raftId()));
         cluster.run(SimulatedCluster.ELECTION_TIMEOUT_TICKS - 1);
         assertThat(survivors)
