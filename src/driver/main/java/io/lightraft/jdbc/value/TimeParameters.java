@@ -51,11 +51,19 @@ public record TimeParameters(DateTimes dateTimes) {
         } else if (type.isTimestamp() && keepsEarlierConversion(given, kind)) {
             return Optional.empty();
         } else if (type.isTime()) {
-            return kind.isDeclared() ? read(given).map(value -> time(value, kind)) : Optional.empty();
+            return kind.isDeclared() ? read(given).map(value -> time(asSent(given, value), kind)) : Optional.empty();
         }
         return read(given)
                 .filter(Reading::hasDate)
-                .map(value -> type.isDate() ? value.local.toLocalDate() : timestamp(value, kind));
+                .map(value -> type.isDate() ? asSent(given, value).local.toLocalDate() : timestamp(value, kind));
+    }
+
+    /** PostgreSQL's driver rounds a timestamp to microseconds, which may begin the next day. */
+    private static Reading asSent(Object given, Reading value) {
+        return given instanceof String || !value.hasDate
+                ? value
+                : new Reading(
+                        value.local.plusNanos(500).truncatedTo(ChronoUnit.MICROS), value.offset, /* hasDate= */ true);
     }
 
     /** Returns a value that is compared with dates. Those of {@code java.time} keep their time of day. */
