@@ -189,8 +189,11 @@ public final class CommandCodec {
                 out.write(load.sha256());
             }
             case Command.Import rows -> {
-                boolean hasSeed = rows.seed().isPresent();
-                writeKind(out, hasSeed ? FORMAT_11 : FORMAT_5, hasSeed ? SEEDED_IMPORT : IMPORT);
+                if (rows.seed().isPresent()) {
+                    writeKind(out, FORMAT_11, SEEDED_IMPORT);
+                } else {
+                    writeKind(out, FORMAT_5, IMPORT);
+                }
                 ImportCodec.writeHead(out, rows);
             }
             case Command.Register register -> {
