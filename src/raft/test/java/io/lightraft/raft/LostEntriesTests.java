@@ -179,6 +179,38 @@ class LostEntriesTests {
         assertThat(cluster.applied()).containsOnly(List.of("next"));
     }
 
+    /** @param lostEntries the write alone, or the removal too */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void theClusterDoesNotWaitForARemovedVoter(int lostEntries) {
+        TestCluster cluster = TestCluster.of(3);
+        cluster.elect(1);
+        long beforeRemoval = cluster.raft(1).lastIndex();
+        cluster.node(1).stallApply(true);
+        cluster.raft(1).proposeConfChange(ConfChange.of(Kind.REMOVE, 2));
+        cluster.tickAll(3);
+        cluster.isolate(1L);
+        cluster.run(1, "never committed");
+        cluster.tickAll(TEN_ELECTION_TIMEOUTS);
+        MemoryLogStorage disk = cluster.node(1).storage;
+        disk.save(new HardState(cluster.raft(1).term(), 1, beforeRemoval)); // a commit alone isn't stored
+        for (int i = 0; i < lostEntries; i++) {
+            disk.damageLastEntry();
+        }
+        cluster.node(1).crashAndRestart();
+        assertThat(cluster.raft(1).confState().voters()).containsExactly(1L, 2L, 3L);
+        assertThat(cluster.raft(3).confState().voters()).containsExactly(1L, 3L);
+
+        cluster.heal();
+        cluster.isolate(2L);
+        cluster.tickAll(TEN_ELECTION_TIMEOUTS);
+        assertThat(cluster.raft(1).leaderId()).isNotZero();
+        cluster.run(cluster.raft(1).leaderId(), "next");
+
+        assertThat(cluster.node(1).applied()).containsExactly("next");
+        assertThat(cluster.node(3).applied()).containsExactly("next");
+    }
+
     private static void writeAndDamage(TestCluster cluster, List<Long> damaged) {
         damaged.forEach(id -> cluster.node(id).stallApply(true));
         cluster.run(1, "written");

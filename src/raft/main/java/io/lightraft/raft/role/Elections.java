@@ -152,10 +152,7 @@ public final class Elections {
 
     private boolean isUpToDate(long candidate, long lastIndex, long lastTerm) {
         return state.log.isUpToDate(lastIndex, lastTerm)
-                && lost.allowVoteFor(
-                        candidate,
-                        new LogEnd(lastIndex, lastTerm),
-                        state.tracker.voters().ids());
+                && lost.allowVoteFor(candidate, new LogEnd(lastIndex, lastTerm));
     }
 
     /**

@@ -20,7 +20,8 @@ import java.util.Optional;
  *
  * <p>The lost entries may have changed the members, so this node's own configuration doesn't say who those voters are. The
  * candidate's log does. Take the first committed entry that it lacks: all earlier changes of members are in that log, so
- * one of its configurations has committed the entry. A candidate therefore names the voters of them all.
+ * one of its configurations has committed the entry. A candidate therefore names the voters of them all. A voter
+ * whose removal it has applied is not among them: that one no longer campaigns, and may be gone for good.
  */
 final class LostEntries {
     /** What another node has said about its log in a campaign. */
@@ -50,13 +51,9 @@ final class LostEntries {
         return endBeforeDamage.filter(end -> !log.isAtLeast(end)).isPresent();
     }
 
-    boolean allowVoteFor(long candidate, LogEnd log, Collection<Long> ownVoters) {
+    boolean allowVoteFor(long candidate, LogEnd log) {
         OtherLog told = otherLogs.get(candidate);
-        return !areMissingFrom(log)
-                || (told != null
-                        && told.end.equals(log)
-                        && allowLeaderWith(log, told.voters)
-                        && allowLeaderWith(log, ownVoters));
+        return !areMissingFrom(log) || (told != null && told.end.equals(log) && allowLeaderWith(log, told.voters));
     }
 
     /** Whether a log has the lost entries, or else is known to be as up to date as those of these voters. */
