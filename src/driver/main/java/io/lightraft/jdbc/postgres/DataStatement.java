@@ -138,6 +138,7 @@ final class DataStatement implements DialectRules, Expressions.Context {
     /** Binds the statement, and returns the pass that prints it. */
     Pass bind() throws SQLException {
         new NameChecks(binding).require(settings.path);
+        OwnChanges.refuseReading(binding);
         new MillisColumns(binding.catalog()).refuseComputing(tree, names);
         IdentityHashMap<Syntax, TableColumn> storedValues = new IdentityHashMap<>();
         IdentityHashMap<Syntax, List<TableColumn>> storedQueries = new IdentityHashMap<>();

@@ -69,6 +69,12 @@ public final class CreateTable {
             return references >= 0 && SqlNames.same(tokens.name(references + 1), table);
         }
 
+        /** Whether a foreign key cascades or sets a value on an event, which is DELETE or UPDATE. */
+        public boolean changesChildren(String event) {
+            int action = find(event);
+            return action >= 0 && tokens.is(action + 1, "CASCADE", "SET");
+        }
+
         /** Whether it makes its foreign key, or else the one declared before it, wait for the commit. */
         public boolean defers() {
             int deferrable = find("DEFERRABLE");

@@ -32,6 +32,8 @@ class RefusalsTests {
         db = new JdbcTemplate(new SingleConnectionDataSource(connection, true));
         db.execute("""
                 CREATE TABLE t(id int PRIMARY KEY, name text, tags int[], doc json, twice int GENERATED ALWAYS AS (id * 2) STORED);
+                CREATE TABLE child(id int PRIMARY KEY, t int REFERENCES t ON DELETE CASCADE ON UPDATE SET NULL);
+                CREATE TABLE grandchild(child int REFERENCES child ON DELETE CASCADE);
                 INSERT INTO t(id, name) VALUES (1, 'a');
                 CREATE VIEW v AS SELECT * FROM t""");
     }
@@ -69,6 +71,12 @@ class RefusalsTests {
             SELECT current_user => Pass the value as a parameter
             UPDATE v SET name = 'b' => Write to its table
             UPDATE t SET twice = DEFAULT => Leave that column out
+            UPDATE t SET name = 'b' RETURNING (SELECT name FROM t old WHERE old.id = t.id) => Read those rows first
+            WITH old AS (SELECT * FROM v) UPDATE t SET name = 'b' RETURNING (SELECT name FROM old) => Read those rows first
+            INSERT INTO t(id) VALUES (2) RETURNING (SELECT count(*) FROM t) => Read those rows first
+            DELETE FROM t RETURNING (SELECT count(*) FROM grandchild) => Read those rows first
+            UPDATE t SET id = 2 RETURNING (SELECT count(t) FROM child) => Read those rows first
+            INSERT INTO t(id) VALUES (1), (2) ON CONFLICT (id) DO UPDATE SET name = (SELECT max(name) FROM t) => use excluded
             SELECT (id, name) IS NULL FROM t => Use its values one by one
             """)
     void theErrorSaysWhatToWrite(String sql, String advice) {
