@@ -88,7 +88,8 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
                                 ZoneId.systemDefault(), url.isOn(Property.FOREIGN_KEYS), session.transaction::number)))
                 : Optional.empty();
         compatibility.ifPresent(option -> option.variables.nameDefaultSchema(url.get(Property.CURRENT_SCHEMA)));
-        this.transactions = compatibility.map(present -> new PostgresTransactions(session, this::spendKeys));
+        this.transactions =
+                compatibility.map(present -> new PostgresTransactions(session, present.variables, this::spendKeys));
         this.forms = new ColumnForms(types, compatibility, session.tableKeys, dateTimes);
     }
 

@@ -2,11 +2,13 @@ package io.lightraft.jdbc;
 
 import io.lightraft.jdbc.TransactionModes.Block;
 import io.lightraft.jdbc.TransactionModes.Chosen;
+import io.lightraft.jdbc.postgres.SessionVariables;
 import io.lightraft.jdbc.postgres.TransactionCommand;
 import io.lightraft.jdbc.postgres.TransactionCommand.Begin;
 import io.lightraft.jdbc.postgres.TransactionCommand.End;
 import io.lightraft.jdbc.postgres.TransactionCommand.Modes;
 import io.lightraft.jdbc.postgres.TransactionCommand.OfSavepoint;
+import io.lightraft.jdbc.postgres.TransactionCommand.SavepointUse;
 import io.lightraft.jdbc.postgres.TransactionCommand.SetSession;
 import io.lightraft.jdbc.postgres.TransactionCommand.SetTransaction;
 import io.lightraft.jdbc.transaction.Transaction;
@@ -30,6 +32,7 @@ final class PostgresTransactions {
     private final DriverSession session;
     private final Transaction transaction;
     private final TransactionModes modes;
+    private final SessionVariables variables;
     private final LongConsumer beforeRollback;
     private volatile Optional<Abort> abort = Optional.empty();
 
@@ -40,7 +43,8 @@ final class PostgresTransactions {
     private volatile long withWork = -1;
 
     /** @param beforeRollback gets the number of a transaction that is about to roll back to a savepoint */
-    PostgresTransactions(DriverSession session, LongConsumer beforeRollback) {
+    PostgresTransactions(DriverSession session, SessionVariables variables, LongConsumer beforeRollback) {
+        this.variables = variables;
         this.beforeRollback = beforeRollback;
         this.session = session;
         transaction = session.transaction;
@@ -124,15 +128,18 @@ final class PostgresTransactions {
             rollback();
             throw aborted("The transaction was rolled back, because one of its statements had failed.", cause.get());
         }
+        long number = transaction.number();
         try {
             session.commit();
         } catch (SQLException e) {
+            variables.rollBack(number);
             session.rollback(); // a transaction that was lost has not ended yet
             throw e;
         }
     }
 
     void rollback() {
+        variables.rollBack(transaction.number());
         session.rollback();
     }
 
@@ -219,12 +226,13 @@ final class PostgresTransactions {
 
     private void useSavepoint(OfSavepoint savepoint, Sending node) throws SQLException {
         requireBlock("A savepoint");
-        if (savepoint.rollsBack()) {
+        if (savepoint.use() == SavepointUse.ROLL_BACK) {
             beforeRollback.accept(transaction.number());
         } else {
             beforeStatement();
         }
         node.send(savepoint.sqlite());
+        variables.follow(savepoint);
         abort = Optional.empty();
     }
 

@@ -1,9 +1,11 @@
 package io.lightraft.jdbc.postgres;
 
+import io.lightraft.jdbc.postgres.TransactionCommand.SavepointUse;
 import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.text.SqlNames;
 import java.sql.SQLException;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -36,13 +38,18 @@ public final class SessionVariables {
         }
     }
 
+    /** What a rollback restores. The start of a transaction has no name. */
+    private record Mark(String savepoint, Values ofSession, Values ofTransaction) {}
+
     private final ZoneId defaultZone;
     private final boolean checksForeignKeys;
     private final LongSupplier transactionNumber;
     private Values ofSession = Values.DEFAULT;
     private Values ofTransaction = Values.DEFAULT;
 
-    /** The number of the transaction for which {@link #ofTransaction} holds. */
+    private final List<Mark> marks = new ArrayList<>();
+
+    /** The number of the transaction for which {@link #ofTransaction} and {@link #marks} hold. */
     private long transaction = -1;
 
     private String defaultSchema = "";
@@ -60,6 +67,41 @@ public final class SessionVariables {
 
     private Values current() {
         return transaction == transactionNumber.getAsLong() ? ofTransaction : ofSession;
+    }
+
+    private void joinTransaction() {
+        if (transaction != transactionNumber.getAsLong()) {
+            transaction = transactionNumber.getAsLong();
+            ofTransaction = ofSession;
+            marks.clear();
+            marks.add(new Mark("", ofSession, ofSession));
+        }
+    }
+
+    /** Undoes what the transaction with this number has set. */
+    public void rollBack(long number) {
+        if (transaction == number) {
+            ofSession = marks.getFirst().ofSession;
+            transaction = -1;
+        }
+    }
+
+    /** Follows a statement that has succeeded. */
+    public void follow(TransactionCommand.OfSavepoint savepoint) {
+        joinTransaction();
+        if (savepoint.use() == SavepointUse.SET) {
+            marks.add(new Mark(savepoint.name(), ofSession, ofTransaction));
+            return;
+        }
+        while (marks.size() > 1 && !SqlNames.same(marks.getLast().savepoint, savepoint.name())) {
+            marks.removeLast();
+        }
+        if (savepoint.use() == SavepointUse.ROLL_BACK) {
+            ofSession = marks.getLast().ofSession;
+            ofTransaction = marks.getLast().ofTransaction;
+        } else if (marks.size() > 1) {
+            marks.removeLast();
+        }
     }
 
     /**
@@ -110,12 +152,14 @@ public final class SessionVariables {
         return defaultSchema;
     }
 
-    /** Sets the session's search path as SET does, for JDBC's {@code setSchema}. An empty one is the default. */
+    /** Sets the search path for JDBC's {@code setSchema}, which no rollback undoes. An empty one is the default. */
     public void setPath(List<String> schemas) {
         List<String> path =
                 schemas.stream().map(name -> name.toLowerCase(Locale.ROOT)).toList();
         ofSession = ofSession.withPath(path);
         ofTransaction = ofTransaction.withPath(path);
+        marks.replaceAll(
+                mark -> new Mark(mark.savepoint, mark.ofSession.withPath(path), mark.ofTransaction.withPath(path)));
     }
 
     public List<String> path() {
@@ -179,8 +223,12 @@ public final class SessionVariables {
             words.accept("DEFAULT");
             change = change(name.toLowerCase(Locale.ROOT), words, sql);
         }
-        ofTransaction = change.apply(current());
-        transaction = isInTransaction ? transactionNumber.getAsLong() : -1;
+        if (isInTransaction) {
+            joinTransaction();
+            ofTransaction = change.apply(ofTransaction);
+        } else {
+            transaction = -1;
+        }
         if (!isLocal) {
             ofSession = change.apply(ofSession);
         }

@@ -25,8 +25,14 @@ public sealed interface TransactionCommand {
     /** COMMIT or ROLLBACK. If it chains, a transaction with the same modes follows. */
     record End(boolean commits, boolean chains) implements TransactionCommand {}
 
+    enum SavepointUse {
+        SET,
+        RELEASE,
+        ROLL_BACK
+    }
+
     /** SAVEPOINT, RELEASE or ROLLBACK TO. */
-    record OfSavepoint(String sqlite, boolean rollsBack) implements TransactionCommand {}
+    record OfSavepoint(SavepointUse use, String name, String sqlite) implements TransactionCommand {}
 
     record SetTransaction(Modes modes) implements TransactionCommand {}
 
@@ -58,14 +64,22 @@ public sealed interface TransactionCommand {
             return Optional.of(new SetSession(modes(words)));
         } else if (words.accept("SET TRANSACTION", "SET LOCAL TRANSACTION", "SET SESSION TRANSACTION")) {
             return words.sees("CONCURRENT") ? Optional.empty() : Optional.of(new SetTransaction(modes(words)));
-        } else if (words.sees("SAVEPOINT", "RELEASE")) {
-            return Optional.of(new OfSavepoint(sql.text(), /* rollsBack= */ false));
+        } else if (words.accept("SAVEPOINT")) {
+            return Optional.of(new OfSavepoint(SavepointUse.SET, words.word(), sql.text()));
+        } else if (words.accept("RELEASE")) {
+            return Optional.of(new OfSavepoint(SavepointUse.RELEASE, savepoint(words), sql.text()));
         } else if (words.accept("COMMIT", "END")) {
             return Optional.of(end(words, /* commits= */ true));
         } else if (words.accept("ROLLBACK TO", "ROLLBACK WORK TO", "ROLLBACK TRANSACTION TO")) {
-            return Optional.of(new OfSavepoint("ROLLBACK TO " + words.rest(), /* rollsBack= */ true));
+            return Optional.of(
+                    new OfSavepoint(SavepointUse.ROLL_BACK, savepoint(words.ahead()), "ROLLBACK TO " + words.rest()));
         }
         return words.accept("ROLLBACK", "ABORT") ? Optional.of(end(words, /* commits= */ false)) : Optional.empty();
+    }
+
+    private static String savepoint(Cursor words) throws SQLException {
+        words.accept("SAVEPOINT");
+        return words.word();
     }
 
     private static End end(Cursor words, boolean commits) throws SQLException {

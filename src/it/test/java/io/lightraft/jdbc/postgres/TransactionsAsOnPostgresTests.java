@@ -43,7 +43,10 @@ class TransactionsAsOnPostgresTests {
             "SELECT count(*) FROM t",
             "SELECT * FROM missing",
             "ALTER TABLE t ALTER n SET NOT NULL",
-            "SET lock_timeout = 9000");
+            "SET lock_timeout = 9000",
+            "SET TIME ZONE 'Asia/Kolkata'",
+            "SET TIME ZONE 'UTC'",
+            "SET LOCAL TIME ZONE 'America/New_York'");
 
     private static final List<String> CONTROL = List.of(
             "BEGIN",
@@ -125,6 +128,9 @@ class TransactionsAsOnPostgresTests {
                 }
                 isAborted =
                         outcome(postgres, own -> run(own, "SET jit = off", 0)).equals(ABORTED);
+                if (!isAborted) {
+                    assertThat(zone(lightraft)).as("%s", log).isEqualTo(zone(postgres));
+                }
                 if (!sql.contains("ALTER") && !isLocked(besidePostgres)) {
                     assertThat(rows(besideLightraft)).as("%s", log).isEqualTo(rows(besidePostgres));
                 }
@@ -186,6 +192,14 @@ class TransactionsAsOnPostgresTests {
             return "done";
         } catch (SQLException e) {
             return ABORTED.equals(e.getSQLState()) ? ABORTED : "failed";
+        }
+    }
+
+    private static String zone(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery("SHOW TIME ZONE")) {
+            row.next();
+            return row.getString(1);
         }
     }
 
