@@ -73,6 +73,21 @@ export const quoted = name => `"${name.replaceAll('"', '""')}"`
  * @param from where to begin; all positions count from the start of the text
  */
 export function statements(text, dialect, from = 0) {
+  const all = split(text, dialect, from)
+  const begin = dialect === POSTGRESQL ? all.findIndex((one, i) => beginsDump(all[i - 1], one)) : -1
+  if (begin < 0) {
+    return all
+  }
+  const rest = split(text, 'sqlite', all[begin].end)
+  const end = rest.findIndex(one => /^(COMMIT|END)$/.test(verbOf(one)))
+  return all.slice(0, begin + 1).concat(end < 0 ? rest : rest.slice(0, end + 1).concat(statements(text, dialect, rest[end].end)))
+}
+
+/** The node runs such a transaction in SQLite's SQL, which has other quotes and comments. */
+const beginsDump = (before, statement) => /^BEGIN\s+(TRANSACTION|IMMEDIATE)$/i.test(statement.text)
+  && /^PRAGMA\s+foreign_keys\s*=\s*(OFF|0|FALSE|NO)$/i.test(before?.text)
+
+function split(text, dialect, from) {
   const found = []
   let inside = []
   const close = () => {

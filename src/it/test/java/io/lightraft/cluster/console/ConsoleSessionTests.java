@@ -182,6 +182,24 @@ class ConsoleSessionTests extends ConsoleEditor {
     }
 
     @Test
+    void aDumpRunsInSqlitesSqlWhateverTheSwitchSays() throws Exception {
+        switchTo("PostgreSQL");
+        browser.write("""
+                PRAGMA foreign_keys=OFF;
+                BEGIN TRANSACTION;
+                CREATE TABLE loose([it's], b REFERENCES parent);
+                INSERT INTO loose VALUES(x'00ff', 7);
+                COMMIT;
+                SELECT b::text || $$;!$$ FROM loose;
+                DROP TABLE loose;""");
+
+        press("Run all", "7;!");
+
+        browser.see(DIALECT + " option:checked", "PostgreSQL 15");
+        switchTo("SQLite");
+    }
+
+    @Test
     void postgresqlGetsTheValuesAsTheyWereTyped() throws Exception {
         switchTo("PostgreSQL");
         run("CREATE TABLE offer(zip text, price numeric(8, 2), starts date)", "Done");

@@ -155,6 +155,27 @@ class OperatorSessionTests {
     }
 
     @Test
+    void tabRunsADumpInSqlitesSqlAndThenReturns() throws IOException, SQLException {
+        migrate(node);
+        List<String> dump = List.of(
+                "PRAGMA foreign_keys=OFF",
+                "BEGIN TRANSACTION",
+                "CREATE TABLE loose(a, b REFERENCES item)",
+                "INSERT INTO loose VALUES(x'00ff', 7)",
+                "COMMIT");
+
+        for (String query : List.of("", "?dialect=postgresql-15")) {
+            try (ConsoleTab tab = new ConsoleTab(http)) {
+                for (String sql : dump) {
+                    assertThat(tab.run(query, sql)).as(sql).isEmpty();
+                }
+                assertThat(tab.run(query, "SELECT b::text FROM loose")).containsExactly("7");
+            }
+            http.run("DROP TABLE loose");
+        }
+    }
+
+    @Test
     void importFollowsThePragmasOfTheSession(@TempDir Path files) throws IOException, SQLException {
         migrate(node);
         String command = ".import " + Files.writeString(files.resolve("items.csv"), "id,price\n2,1.5\n") + " item";

@@ -9,6 +9,7 @@ import io.lightraft.sql.api.ResultSink;
 import io.lightraft.sql.command.Column;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.schema.SqlDialect;
+import io.lightraft.sql.text.SqlText;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,9 @@ final class ConsoleSession {
 
     /** @throws HranaException if that would change the dialect of an open transaction */
     void choose(SqlDialect chosen) {
-        if (chosen != dialect.current() && isInTransaction()) {
+        if (dialect.isSettled() && chosen == dialect.chosen()) {
+            return; // each request repeats it, also in the middle of a dump
+        } else if (chosen != dialect.current() && isInTransaction()) {
             throw new HranaException(
                     "the dialect can't change while a transaction is open. COMMIT or ROLLBACK it first.",
                     "ARGS_INVALID");
@@ -54,19 +57,58 @@ final class ConsoleSession {
         if (!dialect.isSettled()) {
             dialect.beforeStatement(PostgresText.outline(sql).onlyReads());
         }
+        dialect.beginsDump(sql);
         return (isPostgresql() ? PostgresText.outline(sql) : ClientStream.single(sql)).onlyReads();
     }
 
     /** Runs a statement after {@link #prepare}. The sink gets it as step 0. */
     void run(Statement statement, StepSink sink) throws IOException {
-        if (!isPostgresql()) {
-            new BatchRun(stream, List.of(new DriverStep(DriverStep.When.ALWAYS, statement)), sink).runSteps();
+        if (isPostgresql()) {
+            runThroughDriver(statement, sink);
             return;
         }
+        try {
+            runOnStream(statement, sink);
+        } finally {
+            if (!isInTransaction()) { // also after a failure, at which the editor stops its script
+                dialect.endDump();
+            }
+        }
+    }
+
+    private void runOnStream(Statement statement, StepSink sink) throws IOException {
+        new BatchRun(stream, List.of(new DriverStep(DriverStep.When.ALWAYS, statement)), sink).runSteps();
+    }
+
+    private void runThroughDriver(Statement statement, StepSink sink) throws IOException {
         try {
             driver.run(statement, new AsStep(sink));
         } catch (DriverFailure e) {
             sink.failed(0, new HranaError(String.valueOf(e.getMessage()), e.sqlState()));
+            return;
+        }
+        SqlText text = PostgresText.outline(statement.sql()).text();
+        if (text.kind() == SqlText.Kind.SETTING && !isInTransaction()) {
+            runOnStream(statement, new Unanswered()); // a dump runs there
+            dialect.afterStatement(text);
+        }
+    }
+
+    /** For a statement that the driver has answered already. */
+    private record Unanswered() implements StepSink {
+
+        @Override
+        public void columns(int step, List<Column> columns) {}
+
+        @Override
+        public void row(@Nullable Object[] values) {}
+
+        @Override
+        public void done(long rowsAffected, @Nullable Long insertedRowid) {}
+
+        @Override
+        public void failed(int step, HranaError error) {
+            throw new HranaException(error.message(), error.code());
         }
     }
 

@@ -3,7 +3,6 @@ package io.lightraft.server.shell;
 import io.lightraft.server.dialect.DriverFailure;
 import io.lightraft.server.dialect.DriverSql;
 import io.lightraft.server.dialect.SessionDialect;
-import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.schema.SqlDialect;
 import io.lightraft.sql.text.SqlText;
 import java.io.IOException;
@@ -12,7 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** Runs {@code .dialect}, and tells the user whenever the dialect changes without it. Confined to the session. */
 final class DialectCommands {
@@ -21,20 +19,9 @@ final class DialectCommands {
             "Usage: .dialect sqlite, or .dialect postgresql-15 [NAME=VALUE...], where NAME is "
                     + String.join(" or ", DriverSql.PROPERTIES);
 
-    /** What follows {@code PRAGMA foreign_keys=OFF} in a dump, and in a script of {@code lightraft undo}. */
-    private static final Pattern BEGIN_OF_DUMP = Pattern.compile("(?i)BEGIN\\s+(TRANSACTION|IMMEDIATE)\\s*");
-
-    /** How far a dump in SQLite's SQL has come, in a session that otherwise has PostgreSQL's. */
-    private enum Dump {
-        NONE,
-        AFTER_PRAGMA,
-        RUNNING
-    }
-
     private final DialectBackend backend;
     private final SessionDialect dialect;
     private final ShellOutput out;
-    private Dump dump = Dump.NONE;
 
     DialectCommands(DialectBackend backend, ShellOutput out) {
         this.backend = backend;
@@ -82,7 +69,6 @@ final class DialectCommands {
                 backend.driver().reconnectWith(properties);
             }
             dialect.choose(chosen);
-            dump = Dump.NONE;
             out.confirm(description());
         } catch (DriverFailure e) {
             printer.error(String.valueOf(e.getMessage()));
@@ -101,13 +87,7 @@ final class DialectCommands {
 
     /** Changes to SQLite's SQL if this statement shows that a dump has begun. */
     void beforeStatement(String sql) throws IOException {
-        if (dump != Dump.AFTER_PRAGMA) {
-            return;
-        }
-        dump = Dump.NONE;
-        if (BEGIN_OF_DUMP.matcher(sql).matches()) {
-            dump = Dump.RUNNING;
-            dialect.choose(SqlDialect.SQLITE);
+        if (dialect.beginsDump(sql)) {
             out.confirm("This looks like a dump, so the transaction runs in SQLite's SQL.\n");
         }
     }
@@ -124,10 +104,7 @@ final class DialectCommands {
         if (backend.isPostgresql() && text.kind() == SqlText.Kind.SETTING) {
             ResultPrinter printer = new ResultPrinter(out, typed.line());
             backend.query(typed.given(), (code, message) -> printer.failed(code, message)); // prints nothing else
-            dump = text.setting() == Setting.FOREIGN_KEYS && !text.on() ? Dump.AFTER_PRAGMA : Dump.NONE;
-        } else if (dump == Dump.RUNNING && text.control().ends()) {
-            dump = Dump.NONE;
-            dialect.choose(SqlDialect.POSTGRESQL);
         }
+        dialect.afterStatement(text);
     }
 }
