@@ -34,7 +34,7 @@ final class FileColumn {
     private final Syntax syntax;
 
     private final ValueForm form;
-    private final Optional<TimestampLimit> timestampLimit;
+    private final Optional<TimeLimit> timeLimit;
     private final OptionalInt scale;
     private ColumnProfile profile;
     private ColumnDecision decision = ColumnDecision.TEXT;
@@ -46,8 +46,8 @@ final class FileColumn {
             TargetKind kind,
             Syntax syntax,
             ValueForm form,
-            Optional<TimestampLimit> timestampLimit) {
-        this.timestampLimit = timestampLimit;
+            Optional<TimeLimit> timeLimit) {
+        this.timeLimit = timeLimit;
         this.name = name;
         this.target = target;
         this.affinity = affinity;
@@ -86,12 +86,12 @@ final class FileColumn {
     /** Returns what is stored for a String, Quoted or Typed of the {@link RowSource}. */
     @Nullable
     Object convert(long line, Object value) {
-        Object converted = asDecided(
-                line, timestampLimit.map(limit -> fitted(value, limit)).orElse(value));
+        Object converted =
+                asDecided(line, timeLimit.map(limit -> fitted(value, limit)).orElse(value));
         return form != ValueForm.NONE && converted != null ? form.apply(inForm(line, converted)) : converted;
     }
 
-    private static Object fitted(Object value, TimestampLimit limit) {
+    private static Object fitted(Object value, TimeLimit limit) {
         if (value instanceof Quoted quoted) {
             return new Quoted(limit.fit(quoted.text()));
         } else if (value instanceof Typed typed) {

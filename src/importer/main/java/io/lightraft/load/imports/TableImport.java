@@ -215,8 +215,8 @@ final class TableImport {
             boolean isLeftOut = existing != null && target == null;
             TargetKind kind = isLeftOut || options.keepsText(name) ? TargetKind.AS_WRITTEN : TargetKind.of(target);
             Affinity affinity = existing == null || target == null ? Affinity.BLOB : existing.affinity(target);
-            Optional<TimestampLimit> limit =
-                    existing == null || target == null ? Optional.empty() : existing.timestampLimit(target);
+            Optional<TimeLimit> limit =
+                    existing == null || target == null ? Optional.empty() : existing.timeLimit(target);
             columns.add(new FileColumn(
                     name,
                     target,

@@ -2,6 +2,8 @@ package io.lightraft.load.imports;
 
 import static io.lightraft.sql.text.Token.quoted;
 
+import io.lightraft.jdbc.text.CreateTable;
+import io.lightraft.jdbc.text.Declaration;
 import io.lightraft.sql.SqlSession;
 import io.lightraft.sql.command.ImportStep;
 import io.lightraft.sql.schema.Affinity;
@@ -69,12 +71,20 @@ record TargetTable(
 
     ValueForm form(TableColumn column) {
         return SqlDialect.ofTables(List.of(definition.sql())).orElseThrow() == SqlDialect.POSTGRESQL
-                ? ValueForm.of(column.name(), definition.sql())
+                ? ValueForm.of(limitOf(column))
                 : ValueForm.NONE;
     }
 
-    Optional<TimestampLimit> timestampLimit(TableColumn column) {
-        return TimestampLimit.of(column.name(), definition.sql());
+    Optional<TimeLimit> timeLimit(TableColumn column) {
+        return TimeLimit.of(limitOf(column));
+    }
+
+    /** Returns the "CHAR(3)" of a constraint "code fits CHAR(3)", or "". */
+    private String limitOf(TableColumn column) {
+        return Optional.ofNullable(CreateTable.parse(definition.sql()))
+                .flatMap(table -> table.findColumn(column.name()))
+                .map(Declaration::limitOf)
+                .orElse("");
     }
 
     boolean replacesOnConflict() {

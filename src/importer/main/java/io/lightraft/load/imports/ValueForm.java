@@ -1,9 +1,7 @@
 package io.lightraft.load.imports;
 
 import io.lightraft.jdbc.postgres.JsonText;
-import io.lightraft.sql.text.Token;
 import java.sql.SQLException;
-import java.util.regex.Pattern;
 
 /** The form in which {@code compatibility=postgresql-15} stores a value, where only the name of a CHECK tells it. */
 enum ValueForm {
@@ -18,20 +16,13 @@ enum ValueForm {
     /** A {@code jsonb}, whose comparisons rely on its one spelling. */
     JSONB;
 
-    /** Returns the form of a column in the definition of a table for that mode. */
-    static ValueForm of(String column, String table) {
-        if (hasLimit("REAL", column, table)) {
-            return SINGLE_PRECISION;
-        } else if (hasLimit("JSONB", column, table)) {
-            return JSONB;
-        }
-        return hasLimit("CHAR\\(\\d+\\)", column, table) ? UNPADDED : DECLARED;
-    }
-
-    private static boolean hasLimit(String limit, String column, String table) {
-        return Pattern.compile(" fits " + limit + "\" CHECK ?\\((\\w+\\()*" + Pattern.quote(Token.quoted(column)))
-                .matcher(table)
-                .find();
+    /** Returns the form of a column in a table for that mode, by the name of its limit. */
+    static ValueForm of(String limit) {
+        return switch (limit) {
+            case "REAL" -> SINGLE_PRECISION;
+            case "JSONB" -> JSONB;
+            default -> limit.startsWith("CHAR(") ? UNPADDED : DECLARED;
+        };
     }
 
     /** A number that is too large, or a text that is no JSON, stays as it is, for the CHECK to refuse. */
