@@ -235,7 +235,7 @@ final class Clauses {
         }
         int first = 0;
         for (int last = 0; last < arms.size(); last++) {
-            if (last == arms.size() - 1 || !query.operators().get(last).equals("INTERSECT")) {
+            if (last == arms.size() - 1 || !query.operators().get(last).startsWith("INTERSECT")) {
                 if (first > 0 && first < last) {
                     Span run = arms.get(first).span().through(arms.get(last).span());
                     out.replace(run, "SELECT * FROM (" + out.sql(run) + ") WHERE TRUE");

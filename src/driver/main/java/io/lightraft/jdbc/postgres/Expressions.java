@@ -155,6 +155,9 @@ final class Expressions {
     /** The places of the queries that UNION, INTERSECT or EXCEPT combine. */
     private final Set<Span> arms = new HashSet<>();
 
+    /** The arms of queries that have only UNION ALL, and so compare no rows. */
+    private final Set<Span> appendedArms = new HashSet<>();
+
     Expressions(SyntaxTree tree, Names names, Types types, Context context, Casts casts) throws SQLException {
         this.tree = tree;
         this.names = names;
@@ -175,6 +178,9 @@ final class Expressions {
         for (Query query : tree.all(Query.class)) {
             if (!query.operators().isEmpty()) {
                 query.arms().forEach(arm -> arms.add(arm.span()));
+                if (query.operators().stream().allMatch("UNION ALL"::equals)) {
+                    query.arms().forEach(arm -> appendedArms.add(arm.span()));
+                }
             }
         }
         for (Span name : tree.reservedNames()) {
@@ -218,6 +224,9 @@ final class Expressions {
             implicit.unify(choice, choice.results());
         } else if (node instanceof Call call) {
             implicit.unify(call, call.choices());
+            for (Expression key : call.isWindow() ? call.modifiers() : List.<Expression>of()) {
+                jsonb.normalize(key);
+            }
             terms.put(call, call(new Invocation(call, this)));
         } else if (node instanceof Cast cast) {
             terms.put(cast, cast(cast));
@@ -472,8 +481,11 @@ final class Expressions {
             jsonb.normalize(term);
             comparesItems |= term.isLiteral(Literal.Kind.INTEGER);
         }
+        boolean onlyAppends = appendedArms.contains(select.span())
+                && !select.isDistinct()
+                && select.groupBy().isEmpty();
         for (Item item : comparesItems ? select.items() : List.<Item>of()) {
-            if (decimals.needsRounding(item.value()) || jsonb.normalize(item.value())) {
+            if (decimals.needsRounding(item.value()) || (!onlyAppends && jsonb.normalize(item.value()))) {
                 makeExact(item.value());
                 if (item.alias().isEmpty() && Clauses.label(item).isEmpty()) {
                     String name = Names.label(item.value());
@@ -620,6 +632,12 @@ final class Expressions {
             return new Term.Computed(Term.UNTYPED, () -> intervals.cast(cast));
         }
         DataType target = cast.type().equalsIgnoreCase("regclass") ? DataType.TEXT : context.typeNamed(cast.type());
+        if (target.is(Kind.TEXT)
+                && types.of(cast.value()).equals(DataType.JSONB)
+                && !isDefinition
+                && !context.mayBeIndexed(cast)) {
+            jsonb.normalize(cast.value());
+        }
         Coercion coercion = coercion(cast, target);
         if (coercion.equals(Coercion.UNCHANGED)
                 && cast.value().bare() instanceof Reference

@@ -9,6 +9,7 @@ import io.lightraft.jdbc.syntax.Expression.Cast;
 import io.lightraft.jdbc.syntax.Expression.Literal;
 import io.lightraft.jdbc.syntax.Expression.Parameter;
 import io.lightraft.jdbc.syntax.Expression.Reference;
+import io.lightraft.jdbc.syntax.Expression.Star;
 import io.lightraft.jdbc.syntax.Fragment;
 import io.lightraft.jdbc.syntax.Names;
 import io.lightraft.jdbc.syntax.Rewriter;
@@ -18,6 +19,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -223,13 +225,42 @@ final class JsonOperators {
                 : inner instanceof Call call && call.function().equals("JSONB_SET");
     }
 
-    /** Gives JSON its one form, so that DISTINCT, GROUP BY and UNION can compare it. Returns whether it was another. */
+    /**
+     * Gives JSON its one form, so that DISTINCT, GROUP BY and UNION can compare it. Returns whether it may have been another,
+     * as in any column: no CHECK can make other clients sort the keys.
+     */
     boolean normalize(Expression value) throws SQLException {
-        boolean changes = types.of(value).is(Kind.JSON) && !isCanonical(value);
+        if (value instanceof Star star) {
+            return normalize(star);
+        }
+        boolean changes = types.of(value).is(Kind.JSON) && (value.bare() instanceof Reference || !isCanonical(value));
         if (changes) {
             out.convert(value, json -> JsonSql.converted(JsonSql.CANONICAL, json));
         }
         return changes;
+    }
+
+    /** Lists the columns of a star that has a {@code jsonb}. They keep their labels, so this returns false. */
+    private boolean normalize(Star star) throws SQLException {
+        List<Names.Column> columns = expressions.names.expand(star);
+        List<String> items = new ArrayList<>();
+        boolean hasJsonb = false;
+        for (Names.Column column : columns) {
+            Fragment value = Fragment.plain(new Names.Listed(star.table(), column).sql());
+            boolean isJsonb = types.typed(column).type().equals(DataType.JSONB);
+            hasJsonb |= isJsonb;
+            items.add((isJsonb ? JsonSql.converted(JsonSql.CANONICAL, value) : value).sql() + " AS "
+                    + SqlNames.quote(column.name()));
+        }
+        if (hasJsonb) {
+            if (Set.copyOf(items).size() < items.size()
+                    || columns.stream().anyMatch(column -> column.name().isEmpty())) {
+                throw expressions.refusal(
+                        star, "To compare rows with a jsonb, list their columns, or write t.* for each table.");
+            }
+            out.replace(star, String.join(", ", items));
+        }
+        return false;
     }
 
     /** SQLite's {@code ->} writes no spaces. */

@@ -3,6 +3,7 @@ package io.lightraft.jdbc.postgres;
 import io.lightraft.jdbc.syntax.Expression;
 import io.lightraft.jdbc.syntax.Expression.Reference;
 import io.lightraft.jdbc.syntax.Expression.Star;
+import io.lightraft.jdbc.syntax.Fragment;
 import io.lightraft.jdbc.syntax.Name;
 import io.lightraft.jdbc.syntax.Names;
 import io.lightraft.jdbc.syntax.Rewriter;
@@ -266,7 +267,9 @@ final class Ordering {
         Syntax.DistinctOn distinct = select.distinctOn().orElseThrow();
         StringJoiner keys = new StringJoiner(", ", "PARTITION BY ", "");
         for (Expression key : distinct.keys()) {
-            keys.add(valueOf(key, select));
+            Fragment value = new Fragment(valueOf(key, select), out.traits(key));
+            boolean isJsonb = binding.types().of(key).equals(DataType.JSONB);
+            keys.add((isJsonb ? JsonSql.converted(JsonSql.CANONICAL, value) : value).sql());
         }
         List<String> columns = new ArrayList<>(numbered(names.columns(select)));
         if (columns.isEmpty()) {

@@ -107,8 +107,9 @@ final class StatementParser {
         List<Syntax> arms = new ArrayList<>(List.of(first));
         List<String> operators = new ArrayList<>();
         while (in.seesAny(0, "UNION", "INTERSECT", "EXCEPT")) {
-            operators.add(in.next().word());
-            in.acceptAny("ALL", "DISTINCT");
+            String operator = in.next().word();
+            operators.add(in.accept("ALL") ? operator + " ALL" : operator);
+            in.accept("DISTINCT");
             arms.add(arm());
         }
         skipLocks();
