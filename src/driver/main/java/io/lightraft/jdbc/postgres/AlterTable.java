@@ -476,7 +476,8 @@ final class AlterTable {
         TableEdit edit = edit();
         CreateTable before = change().before;
         DataType oldType = DataType.ofStored(column);
-        String values = tables.casts.convert(tables.newValue(using, before), type);
+        String converted = tables.casts.convert(tables.newValue(using, before), type);
+        String values = type.isPadded() ? "rtrim(" + converted + ", ' ')" : converted;
         edit.conversions.put(
                 column.name(),
                 type.equals(DataType.JSONB)

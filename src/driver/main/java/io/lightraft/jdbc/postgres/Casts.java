@@ -94,7 +94,8 @@ final class Casts {
             return single(value);
         } else if (to.is(Kind.TEXT) && !differs && value.text().isPresent()) {
             return fitted(value.text().get(), to).map(Coercion::text).orElse(Coercion.UNCHANGED);
-        } else if (to.isPadded() && from.is(Kind.TEXT) && !from.isPadded()) {
+        } else if (to.isPadded()
+                && (from.is(Kind.TEXT) || (from.is(Kind.UNKNOWN) && !value.isNull() && !value.isParameter()))) {
             return computed(value, text -> "rtrim(" + text.sql() + ", ' ')");
         } else if (differs && to.is(Kind.INTEGER)) {
             // A cast would turn what is too large for the column's CHECK into the largest integer.

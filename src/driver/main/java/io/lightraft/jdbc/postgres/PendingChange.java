@@ -154,8 +154,9 @@ final class PendingChange {
         List<Constraint> old = limitsOf(column);
         redeclare(column, type.declared());
         edit.setType(column, type);
-        if (old.stream().noneMatch(FormCheck::is)) { // nothing has kept its rows in their form
+        if (type.isTemporal() || old.stream().noneMatch(FormCheck::is)) { // its rows may not have the new form
             column.constraints().removeIf(FormCheck::is);
+            old.stream().filter(FormCheck::is).forEach(column.constraints()::add);
         }
         for (Constraint limit : limitsOf(column)) {
             if (storedWithNameOf(limit) > 0 && old.stream().noneMatch(one -> SqlNames.same(one.name(), limit.name()))) {
@@ -219,6 +220,11 @@ final class PendingChange {
     void converted(String column, DataType from, DataType to) throws SQLException {
         byCopy();
         convertedColumns.add(column);
+        for (Dependent trigger : tables.dependents.of(name, Create.Kind.TRIGGER)) {
+            if (new TriggerValues(tables).fitsOtherwise(trigger, name, column, to)) {
+                throw refusal(column, trigger.description());
+            }
+        }
         boolean isSameScale = from.size().hasScale() == to.size().hasScale()
                 && from.size().scale() == to.size().scale();
         if (from.kind() == to.kind() && (!to.is(Kind.DECIMAL) || isSameScale)) {
@@ -226,7 +232,7 @@ final class PendingChange {
         }
         for (Dependent trigger :
                 from.size().hasScale() ? tables.dependents.of(name, Create.Kind.TRIGGER) : List.<Dependent>of()) {
-            if (new TriggerDecimals(schema).rounds(trigger, name, column)) {
+            if (new TriggerValues(tables).rounds(trigger, name, column)) {
                 throw refusal(column, trigger.description());
             }
         }

@@ -150,7 +150,7 @@ final class Statements {
         } else if (words.sees("VIRTUAL TABLE") || (words.sees("TRIGGER") && !CreateTable.mentions(sql, "EXECUTE"))) {
             String timed = Clocks.inTrigger(
                     sql, queries.catalog(), tables.castsOfDefaults().times.zones());
-            schema.runTyped(new TriggerDecimals(schema).round(timed)); // SQLite's own
+            schema.runTyped(new TriggerValues(tables).round(timed)); // SQLite's own
         } else {
             throw unknown(words);
         }

@@ -113,7 +113,8 @@ final class TableEdit {
         }
         if (Sequences.of(column).isEmpty()) {
             type.check(column.name()).ifPresent(column::add);
-            FormCheck.constraint(column.name(), type.declared(), tables.casts.dateTimes.zone())
+            FormCheck.constraint(
+                            column.name(), type.declared(), Declaration.limitOf(column), tables.casts.dateTimes.zone())
                     .ifPresent(column::add);
         }
     }
@@ -180,7 +181,8 @@ final class TableEdit {
 
     /** {@code types=declared} doesn't see what SQLite computes for a column, so constants and scales are converted here. */
     private static Fragment stored(Value value, DataType type, Casts casts) throws SQLException {
-        boolean needsForm = value.text().isPresent() || type.size().hasScale();
+        boolean needsForm =
+                (value.text().isPresent() && !type.isPadded()) || type.size().hasScale();
         Coercion coercion = needsForm ? casts.conversion(value, type) : casts.assignment(value, type);
         return coercion.of(value.fragment());
     }

@@ -180,7 +180,7 @@ final class SchemaWriter {
 
     /** The rows have been written in the driver's forms. SQLite itself keeps a generated key whole. */
     private String formCheck(SourceTable table, Column column) {
-        return FormCheck.constraint(column.name(), column.type().declaration().name(), zone)
+        return FormCheck.constraint(column.name(), column.type().declaration().name(), "", zone)
                 .filter(check -> !IdGenerators.isAutoincrement(table, column))
                 .map(check -> " " + check)
                 .orElse("");

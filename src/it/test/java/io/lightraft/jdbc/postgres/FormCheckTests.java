@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.lightraft.Seeds;
 import io.lightraft.cluster.fixture.HttpSql;
 import io.lightraft.jdbc.OneNode;
+import io.lightraft.jdbc.text.FormCheck;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.sql.Connection;
@@ -17,6 +18,7 @@ import java.sql.Statement;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -71,12 +73,20 @@ class FormCheckTests {
             numeric(5)     | 0 places     | 12                                 | 1.5
             numeric        | a number     | 1; 0.123456; 'NaN'                 | '1,5'; ''; x'01'
             float8         | a number     | 0.1; 9e999; '-Infinity'            | 'much'
+            real           | single       | 0.5; 7; 0.10000000149011612; 9e999; 'NaN' | 0.1; 16777217; 'much'
+            char(3)        | trailing     | 'a'; ' a'; ''                      | 'a '; ' '; 'abc  '
+            timestamp(0)   | 0 places     | '2026-03-01 10:00:00.000'; CURRENT_TIMESTAMP; 'infinity' \
+            | '2026-03-01 10:00:00.001'; '2026-03-01 10:00:00.0001'
+            timestamptz(4) | 4 places     | '2026-03-01 10:00:00.1234'         | '2026-03-01 10:00:00.12345'
+            time(1)        | 1 place      | '09:30:00.500'; '09:30:00'         | '09:30:00.550'; '09:30:00.5001'
+            timetz(4)      | 4 places     | '09:30:00.000+02:00'; '09:30:00.1234-02:00'; '09:30:00.1234Z' \
+            | '09:30:00.12345+02:00'; '09:30:00.12345Z'
             date           | 2026-12-22   | '2024-02-29'; '0001-01-01'; 'infinity'; CURRENT_DATE \
             | '01.02.2026'; '2026-2-1'; '2026-02-29'; '2026-02-01 00:00'; 'now'; ''; 20260201; 2461000.5
             time           | 10:11:12.345 | '09:30:00.000'; '24:00:00'; '09:30:00.000001'; '09:30:00.000+02:00'; CURRENT_TIME \
             | '9:30'; '09:30'; '25:00:00'; '09:30:00.5'; '09:30:00 pm'; '09:30:00.000 Z!'; 930
-            timestamptz    | 10:11:12.345 | '2026-03-01 10:00:00.000'; '2026-03-01 10:00:00.123456789'; '-infinity'; CURRENT_TIMESTAMP \
-            | '2026-03-01T10:00:00.000'; '2026-03-01 10:00:00Z'; '2026-03-01 10:00:00.000+01:00'; '2026-03-01'; 1772359200000
+            timestamptz    | 10:11:12.345 | '2026-03-01 10:00:00.000'; '2026-03-01 10:00:00.123456'; '-infinity'; CURRENT_TIMESTAMP \
+            | '2026-03-01 10:00:00.1234567'; '2026-03-01T10:00:00.000'; '2026-03-01 10:00:00Z'; '2026-03-01 10:00:00.000+01:00'; '2026-03-01'; 1772359200000
             timestamp      | 10:11:12.345 | '2026-03-01 10:00:00.0001' \
             | '2026-03-01 10:00'; '2026-03-01 10:00:00.5'; '2026-03-01 10:00:00.500000'; '2026-02-30 10:00:00.000'; '2026-03-01 24:00:00.000'
             uuid           | lower case   | 'a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11'; uuid4() \
@@ -131,17 +141,17 @@ class FormCheckTests {
         String options = createTable(seed);
         try (Connection writer = node.connect(options)) {
             writer.setAutoCommit(false);
-            writeRandomRows(writer, new Random(seed));
+            writeRandomRows(writer, new Random(seed), 0);
         }
     }
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void takesAllThatTheLastReleasesDriverWrites(long seed) throws Exception {
+    void takesWhatTheLastReleasesDriverWritesInMilliseconds(long seed) throws Exception {
         String options = createTable(seed);
         try (LastRelease last = new LastRelease();
                 Connection writer = last.connect(node.url + options)) {
-            writeRandomRows(writer, new Random(seed));
+            writeRandomRows(writer, new Random(seed), 6);
             run(writer, "ALTER TABLE t ALTER day TYPE text, ALTER amount TYPE numeric(19, 4)");
             run(writer, "UPDATE t SET day = 'any', amount = 0.1234");
         }
@@ -159,12 +169,13 @@ class FormCheckTests {
         return options;
     }
 
-    private static void writeRandomRows(Connection writer, Random random) throws SQLException {
+    /** @param zeros how many of the nine places of a second are always 0 */
+    private static void writeRandomRows(Connection writer, Random random, int zeros) throws SQLException {
         List<Instant> repeatedHours =
                 List.of(Instant.parse("2026-10-25T01:30:00Z"), Instant.parse("2026-11-01T06:30:00Z"));
         try (PreparedStatement insert = writer.prepareStatement("INSERT INTO t VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)")) {
             for (int row = 0; row < 50; row++) {
-                long unit = (long) Math.pow(10, random.nextInt(10));
+                long unit = (long) Math.pow(10, random.nextInt(zeros, 10));
                 Instant instant = (row < 2
                                 ? repeatedHours.get(row)
                                 : Instant.ofEpochSecond(random.nextLong(4_000_000_000L)))
@@ -248,6 +259,102 @@ class FormCheckTests {
         assertThat(operator.rows("SELECT balance, due FROM account, tax")).containsExactly("0.3|0.04");
         assertThatThrownBy(() -> run(application, "ALTER TABLE tax ALTER due TYPE numeric(8, 4)"))
                 .hasMessageContaining("the trigger paid");
+    }
+
+    @Test
+    void theApplicationsOwnValuesAreRoundedAndTrimmed() throws Exception {
+        run(application, """
+                CREATE TABLE t(weight real DEFAULT 0.1, code char(3) DEFAULT 'a ', at timestamp(0) DEFAULT now(), clock time(1));
+                CREATE TABLE wide(weight float8, code text, at timestamp, clock time);
+                INSERT INTO wide VALUES (0.1, 'a ', '2026-03-01 10:00:00.123456', '10:00:00.123456');
+                INSERT INTO t DEFAULT VALUES;
+                INSERT INTO t(code) VALUES ('ab cd'::char(3));
+                INSERT INTO t SELECT * FROM wide;
+                INSERT INTO t VALUES ('0.1', 'a ', '2026-03-01 10:00:00.7', '24:00:00');
+                UPDATE t SET weight = weight * 1.1 + random(), code = code || ' ', at = at + INTERVAL '0.1 seconds', clock = localtime;
+                ALTER TABLE wide ALTER weight TYPE real, ALTER code TYPE char(3), ALTER at TYPE timestamp(0), ALTER clock TYPE time(1)""");
+
+        for (String values : List.of("VALUES (?, ?, ?, ?)", "SELECT ?, ?, ?, ?", """
+                VALUES (coalesce(?, 0), coalesce(?, ''), coalesce(?, localtimestamp), coalesce(?, localtime))""")) {
+            try (PreparedStatement insert = application.prepareStatement("INSERT INTO t " + values)) {
+                insert.setDouble(1, 0.1);
+                insert.setString(2, "a ");
+                insert.setObject(3, LocalDateTime.parse("2026-03-01T10:00:00.123456789"));
+                insert.setObject(4, LocalTime.MAX);
+                assertThat(insert.executeUpdate()).as(values).isOne();
+            }
+        }
+    }
+
+    @Test
+    void aTriggerGivesItsValuesTheFormOfTheirColumns() throws Exception {
+        run(application, """
+                CREATE TABLE wide(weight float8, code text, at timestamp);
+                CREATE TABLE t(weight real, code char(3), at timestamp(0), seen timestamptz(0));
+                CREATE TRIGGER copied AFTER INSERT ON wide BEGIN
+                  INSERT INTO t VALUES (NEW.weight, NEW.code, NEW.at, now());
+                END;
+                INSERT INTO wide VALUES (0.1, 'a ', '2026-03-01 10:00:00.7'), (NULL, NULL, NULL)""");
+
+        assertThat(operator.rows("SELECT weight, code || '.', at || '' FROM t WHERE code NOT NULL"))
+                .containsExactly("0.10000000149011612|a.|2026-03-01 10:00:01.000");
+        for (String change : List.of("weight TYPE float8", "code TYPE text", "at TYPE timestamp(3)")) {
+            assertThatThrownBy(() -> run(application, "ALTER TABLE t ALTER " + change))
+                    .hasMessageContaining("the trigger copied");
+        }
+        run(application, "ALTER TABLE t ALTER code TYPE char(5)");
+    }
+
+    @Test
+    void anEarlierTimestampIsDeclaredWhateverItsPlaces() throws Exception {
+        operator.run(
+                "CREATE TABLE t(at TIMESTAMP "
+                        + FormCheck.constraint("at", "TIMESTAMP", "", ZoneOffset.UTC)
+                                .orElseThrow() + ")",
+                "INSERT INTO t VALUES('2026-03-01 10:00:00.123456789')");
+
+        run(application, "ALTER TABLE t ALTER at TYPE timestamptz");
+
+        assertThat(operator.rows("SELECT at || '' FROM t")).containsExactly("2026-03-01 10:00:00.123456789");
+    }
+
+    /** A CHECK can't have the subquery that would sort the keys. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            2 | SELECT count(*) FROM t WHERE doc = '{"a": [1, "x"], "b": 2}'
+            2 | SELECT count(*) FROM t WHERE doc @> '{"a": ["x"]}'
+            4 | SELECT count(*) FROM t JOIN t u ON t.doc = u.doc
+            1 | SELECT count(DISTINCT doc) FROM t
+            1 | SELECT count(*) FROM (SELECT DISTINCT t.* FROM t ORDER BY doc) d
+            1 | SELECT count(*) FROM (SELECT doc, count(*) FROM t GROUP BY 1 ORDER BY doc) d
+            1 | SELECT count(*) FROM (SELECT DISTINCT doc FROM t) d
+            1 | SELECT count(*) FROM (SELECT DISTINCT * FROM t) d
+            1 | SELECT count(*) FROM (SELECT DISTINCT ON (doc) doc FROM t) d
+            1 | SELECT count(*) FROM (SELECT doc FROM t UNION SELECT doc FROM t) d
+            2 | SELECT count(*) FROM t GROUP BY doc
+            2 | SELECT count(*) OVER (PARTITION BY doc) FROM t
+            2 | SELECT count(*) FROM t WHERE doc::text = '{"a": [1, "x"], "b": 2}'
+            """)
+    void queriesTakeAJsonbInAnySpelling(int expected, String sql) throws Exception {
+        run(application, "CREATE TABLE t(doc jsonb); INSERT INTO t VALUES ('{\"a\": [1, \"x\"], \"b\": 2}')");
+        operator.run("INSERT INTO t VALUES (' {\"b\":2,\"a\":[1,\"\\u0078\"]}')");
+
+        try (Statement query = application.createStatement();
+                ResultSet row = query.executeQuery(sql)) {
+            row.next();
+            assertThat(row.getInt(1)).isEqualTo(expected);
+        }
+    }
+
+    @Test
+    void anImportKnowsTheFormOfARenamedColumn() throws Exception {
+        run(application, "CREATE TABLE t(a real, b char(3), c timestamp(0), d time(1))");
+        run(application, "ALTER TABLE t RENAME a TO \"a \"\"1\"; ALTER TABLE t RENAME c TO at");
+
+        operator.post("/db/import?table=t&header=false", "0.1,\"x \",2026-03-01 10:00:00.7,10:00:00.26\n");
+
+        assertThat(operator.rows("SELECT b || '.', at || '', d || '' FROM t"))
+                .containsExactly("x.|2026-03-01 10:00:01.000|10:00:00.300");
     }
 
     @Test
