@@ -21,7 +21,6 @@ import java.time.temporal.TemporalAccessor;
 import java.util.Calendar;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -51,9 +50,6 @@ public record DateTimes(ZoneId zone, boolean asMillis, ZoneId session) {
             .append(TIME)
             .toFormatter();
 
-    private static final Pattern TEXT = Pattern.compile("(?:(\\d{4}-\\d{2}-\\d{2})(?:[ T]+|$))?"
-            + "(?:(\\d{2}:\\d{2}(?::\\d{2}(?:\\.\\d{1,9})?)?)\\d*\\s*(Z|[+-]\\d{2}(?::?\\d{2}){0,2})?)?");
-
     /** A month, day, hour, minute or second that lacks its leading zero. */
     private static final Pattern SINGLE_DIGIT = Pattern.compile("(?<![\\d.])\\d(?!\\d)");
 
@@ -65,7 +61,6 @@ public record DateTimes(ZoneId zone, boolean asMillis, ZoneId session) {
     /** What PostgreSQL and MySQL have for the times before and after all others. As texts, they sort that way too. */
     private static final Pattern UNBOUNDED = Pattern.compile("-?infinity|0000-00-00[ 0:.]*");
 
-    private static final int NANO_DIGITS = 9;
     private static final double JULIAN_DAY_OF_1970 = 2440587.5;
     private static final double MILLIS_OF_DAY = 86_400_000;
 
@@ -274,43 +269,11 @@ public record DateTimes(ZoneId zone, boolean asMillis, ZoneId session) {
 
     static DateTimeText parse(Object value) throws SQLException {
         String text = Values.text(value).strip();
-        Matcher parts = TEXT.matcher(text);
         try {
-            if (!text.isEmpty() && parts.matches()) {
-                boolean hasDate = parts.start(1) >= 0;
-                LocalDateTime local = LocalDateTime.of(
-                        hasDate ? dateAt(text, parts.start(1)) : LocalDate.EPOCH,
-                        parts.start(2) < 0 ? LocalTime.MIDNIGHT : timeAt(text, parts.start(2), parts.end(2)));
-                return new DateTimeText(local, parts.group(3) == null ? null : ZoneOffset.of(parts.group(3)), hasDate);
-            }
+            return new DateTimeScanner(text).read();
         } catch (DateTimeException e) {
-            // reported below
+            throw new SQLDataException("'" + text + "' is not a valid date or time.", "22007");
         }
-        throw new SQLDataException("'" + text + "' is not a valid date or time.", "22007");
-    }
-
-    /** Reads the digits that {@link #TEXT} has found. A DateTimeFormatter takes longer than receiving the whole row. */
-    private static LocalDate dateAt(String text, int at) {
-        return LocalDate.of(number(text, at, 4), number(text, at + 5, 2), number(text, at + 8, 2));
-    }
-
-    private static LocalTime timeAt(String text, int at, int end) {
-        int seconds = at + "10:11:".length();
-        int fraction = at + "10:11:12.".length();
-        int nanos = 0;
-        for (int place = fraction; place < fraction + NANO_DIGITS; place++) {
-            nanos = 10 * nanos + (place < end ? number(text, place, 1) : 0);
-        }
-        return LocalTime.of(
-                number(text, at, 2), number(text, at + 3, 2), seconds < end ? number(text, seconds, 2) : 0, nanos);
-    }
-
-    private static int number(String text, int at, int digits) {
-        int number = 0;
-        for (int i = at; i < at + digits; i++) {
-            number = 10 * number + text.charAt(i) - '0';
-        }
-        return number;
     }
 
     public @Nullable Timestamp timestamp(@Nullable Object value, @Nullable Calendar calendar) throws SQLException {
