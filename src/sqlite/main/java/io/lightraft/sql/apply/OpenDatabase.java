@@ -14,6 +14,7 @@ import io.lightraft.sql.connection.NodeFault;
 import io.lightraft.sql.connection.WorkMeter;
 import io.lightraft.sql.connection.WriteAheadLog;
 import io.lightraft.sql.connection.WriteConnection;
+import io.lightraft.sql.feed.ChangeRecorder;
 import io.lightraft.sql.schema.ForeignKey;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
@@ -230,6 +231,17 @@ final class OpenDatabase {
     void recover(AppliedPosition beginning, UUID newLineage) throws SQLException {
         writer.begin();
         bootstrap(beginning, newLineage);
+        if (new Rules(rulesVersion).hasChangeFeed()) {
+            // Consumers may have passed on changes that are lost. The other nodes copy this state, so it may use the
+            // clock.
+            ChangeRecorder.appendResets(
+                    writer,
+                    new ChangeRecorder.Entry(
+                            beginning.index(),
+                            newLineage.getLeastSignificantBits(),
+                            System.currentTimeMillis(),
+                            state.logClockMillis()));
+        }
         write(state.at(beginning, state.runningHash()), beginning);
     }
 

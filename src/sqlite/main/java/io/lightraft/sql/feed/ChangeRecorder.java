@@ -76,7 +76,7 @@ public final class ChangeRecorder implements AutoCloseable {
         }
     }
 
-    /** Appends a reset for each watched table, because the entry replaces the database. */
+    /** Appends a reset for each watched table, because a load, a restore or a recovery replaces the database. */
     public static void appendResets(WriteConnection writer, Entry entry) throws SQLException {
         ChangeLog log = new ChangeLog(writer);
         log.load();

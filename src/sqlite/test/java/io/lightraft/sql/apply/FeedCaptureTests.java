@@ -3,6 +3,8 @@ package io.lightraft.sql.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.lightraft.node.api.state.StateMachine.AppliedPosition;
+import io.lightraft.raft.api.ConfState;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.Commands;
 import io.lightraft.sql.command.Sha256;
@@ -14,10 +16,13 @@ import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.feed.Change;
 import io.lightraft.sql.feed.Position;
 import io.lightraft.sql.feed.StoredChanges;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -91,6 +96,27 @@ class FeedCaptureTests {
         assertThat(run("UPDATE t SET u = u")).isEmpty();
         assertThat(run("REPLACE INTO t VALUES(2, 'a')", "DELETE FROM t"))
                 .containsExactly("t u (2,'y') (2,'a')", "t d (4,'a').", "t d (2,'a').");
+    }
+
+    /** A consumer's position goes back with the data, but what it has told other systems doesn't. */
+    @Test
+    void aRestoreOrRecoveryEndsTheFeedWithAResetOfEachTable() throws IOException {
+        run("DELETE FROM t");
+        Position reached = newest();
+        AppliedPosition first =
+                new AppliedPosition(node.appliedIndex() + 1, 1_000_001, ConfState.ofVoters(List.of(1L)));
+        node.close();
+
+        SqliteStateMachine.recoverCopy(node.file(), List.of(), first, UUID.randomUUID());
+
+        node = SqliteStateMachine.open(node.file(), Log.ROOMY);
+        List<String> changes = new ArrayList<>();
+        FeedText.read(
+                node,
+                feed -> feed.read(
+                        reached, List.of("t"), change -> changes.add(change.op().code())));
+        assertThat(changes).containsExactly("reset");
+        assertThat(run("INSERT INTO t VALUES(3, 'c')")).containsExactly("t c (3,'c').");
     }
 
     @Test
