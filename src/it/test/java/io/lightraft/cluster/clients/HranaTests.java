@@ -111,6 +111,17 @@ class HranaTests {
                 .endsWith("COMMIT;\n");
     }
 
+    /** The program would take its next statements for a transaction, while each commits by itself. */
+    @Test
+    void version1RefusesToBeginATransactionThatEndsWithItsRequest() throws Exception {
+        for (String begin : List.of("BEGIN", "BEGIN IMMEDIATE", "SAVEPOINT s")) {
+            HttpSql.Reply reply = client.post(1, "/v1/execute", Map.of("stmt", HranaClient.statement(begin)));
+
+            assertThat(reply.status()).as(begin).isEqualTo(400);
+            assertThat(reply.json().get("message").asString()).contains("batch");
+        }
+    }
+
     @Test
     void aLongRegularExpressionSearchEndsAtItsTimeout() throws Exception {
         String quadratic = "SELECT regexp_replace(hex(zeroblob(500000)), '0*x|0', '')";

@@ -32,6 +32,11 @@ final class Version1Reply implements ReplyWriter, StepSink {
             BatchWriter.run(stream, body.batch(), json);
         } else if (!isBatch && body.stmt() != null) {
             new BatchRun(stream, Batch.of(body.stmt()), new ResultBuffer(this)).runSteps();
+            if (stream.isInTransaction()) { // the program's next statements would commit one by one
+                throw new HranaException(
+                        "a transaction can't outlast a request to /v1/execute. Send its statements as one batch.",
+                        "REQUEST_INVALID");
+            }
         } else {
             throw new HranaException(
                     "send \"stmt\" to /v1/execute, and \"batch\" to /v1/batch. Nothing was done.", "REQUEST_INVALID");
