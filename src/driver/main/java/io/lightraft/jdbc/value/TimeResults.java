@@ -132,10 +132,20 @@ public record TimeResults(DateTimes dateTimes, DeclaredType type) {
             LocalDateTime endOfDay = LocalDate.EPOCH.plusDays(1).atStartOfDay();
             return new Time(CalendarTime.showing(endOfDay, CalendarTime.zoneOf(calendar))
                     .getTime());
+        } else if (value != null && holds(Holds.WALL_TIME, value) && !type.isTime()) {
+            return timeOfDay(DateTimes.parse(value).local(), CalendarTime.zoneOf(calendar));
         } else if (value == null || !readsInstant(value, calendar)) {
             return dateTimes.time(value, calendar);
         }
         return new Time(shown(value).with(LocalDate.EPOCH).toInstant().toEpochMilli());
+    }
+
+    /** The timestamp is placed in the zone first, so a time that the clocks skip moves forward, as in getTimestamp. */
+    private static Time timeOfDay(LocalDateTime local, TimeZone zone) {
+        LocalTime shown =
+                CalendarTime.shown(CalendarTime.showing(local, zone), zone).toLocalTime();
+        return new Time(
+                CalendarTime.showing(shown.atDate(LocalDate.EPOCH), zone).getTime());
     }
 
     private boolean readsInstant(Object value, @Nullable Calendar calendar) {
