@@ -606,6 +606,12 @@ final class DataStatement implements DialectRules, Expressions.Context {
         }
     }
 
+    @Override
+    public void meetsWallTimes(Parameter parameter) {
+        converts(parameter, DataType.WALL_TIME);
+        parameters.besideWallTimes.add(parameter.number());
+    }
+
     /** A numbered parameter may have other uses. */
     @Override
     public void converts(Parameter parameter, DataType type) {

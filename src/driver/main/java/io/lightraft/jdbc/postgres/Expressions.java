@@ -105,6 +105,9 @@ final class Expressions {
         /** Notes the type of what a parameter is stored in or compared with. */
         default void takesType(Parameter parameter, DataType type) {}
 
+        /** Notes that a parameter is taken as a wall time, unless it is an instant that its local time can't stand for. */
+        default void meetsWallTimes(Parameter parameter) {}
+
         /** Has the driver convert a parameter's value to a type. */
         default void converts(Parameter parameter, DataType type) {}
 

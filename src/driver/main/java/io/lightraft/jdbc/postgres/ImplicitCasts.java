@@ -75,7 +75,7 @@ final class ImplicitCasts {
             }
         }
         convertTimesInRows(sides);
-        if (new TimeComparisons(expressions).align(sides, returnsFirst)
+        if (new TimeComparisons(expressions).align(whole, sides, returnsFirst)
                 || (isSettled && sides.stream().noneMatch(side -> side.isLiteral(Literal.Kind.TEXT)))) {
             return;
         }
@@ -231,6 +231,9 @@ final class ImplicitCasts {
         for (Expression choice : choices) {
             if (type.is(Kind.TIME, Kind.TIMESTAMP) && choice.bare() instanceof Parameter parameter) {
                 expressions.context.takesType(parameter, type);
+                if (type.isWallTime() && casts.times.crossesZones(DataType.INSTANT, type)) {
+                    expressions.context.meetsWallTimes(parameter);
+                }
             }
             boolean isTruth = type.is(Kind.BOOLEAN) && choice instanceof Literal text && Casts.isTruth(text.value());
             boolean isEmptyArray = type.is(Kind.ARRAY)

@@ -26,6 +26,8 @@ record OffsetSql(ZoneHistory zone, Reading reading, Function<ZoneOffset, String>
         UTC,
         /** Like that, but the old offset holds until the local times that a change repeats are over. */
         UTC_BEHIND_REPETITION,
+        /** Like that, but gives the earliest local time that {@link #LOCAL} reads as this instant or a later one. */
+        UTC_AT_EARLIEST,
         /** As PostgreSQL reads a local time: a skipped one has the offset before the change, and a repeated one that after. */
         LOCAL,
         /** As the driver stores an instant: a repeated local time has the offset before the change. */
@@ -36,6 +38,7 @@ record OffsetSql(ZoneHistory zone, Reading reading, Function<ZoneOffset, String>
             return switch (this) {
                 case UTC -> 0;
                 case UTC_BEHIND_REPETITION -> Math.max(0, before.getTotalSeconds() - after.getTotalSeconds());
+                case UTC_AT_EARLIEST -> after.getTotalSeconds() - before.getTotalSeconds();
                 case LOCAL -> after.getTotalSeconds();
                 case STORED -> Math.max(before.getTotalSeconds(), after.getTotalSeconds());
             };

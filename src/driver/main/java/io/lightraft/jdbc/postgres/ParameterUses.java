@@ -2,6 +2,7 @@ package io.lightraft.jdbc.postgres;
 
 import io.lightraft.jdbc.value.CalendarTime;
 import io.lightraft.jdbc.value.DateTimes;
+import io.lightraft.jdbc.value.TimeParameters;
 import java.sql.SQLException;
 import java.time.temporal.Temporal;
 import java.util.HashMap;
@@ -40,6 +41,9 @@ final class ParameterUses {
     /** Those whose values are written into the SQL. */
     final Set<Integer> written = new HashSet<>();
 
+    /** Those that are compared with wall times. Where the clocks change, an instant must stay one. */
+    final Set<Integer> besideWallTimes = new HashSet<>();
+
     /** The types to which they are cast, also implicitly. */
     final Map<Integer, DataType> cast = new HashMap<>();
 
@@ -65,6 +69,12 @@ final class ParameterUses {
             if (values.apply(number) instanceof Integer || values.apply(number) instanceof Long) {
                 types.put(number, DataType.WIDE_INTEGER);
             }
+        }
+        for (int number : besideWallTimes) {
+            new TimeParameters(dateTimes).atChangeOfClocks(values.apply(number)).ifPresent(instant -> {
+                castValues.put(number, instant);
+                types.put(number, DataType.INSTANT);
+            });
         }
         for (Map.Entry<Integer, DataType> given : types.entrySet()) {
             int number = given.getKey();

@@ -11,14 +11,17 @@ import io.lightraft.jdbc.syntax.Names;
 import io.lightraft.jdbc.syntax.Syntax;
 import io.lightraft.jdbc.syntax.Syntax.From;
 import io.lightraft.jdbc.syntax.Syntax.Join;
+import io.lightraft.jdbc.text.Comparison;
 import io.lightraft.jdbc.text.SqlNames;
+import io.lightraft.jdbc.text.Term;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Compares instants with wall times and dates. PostgreSQL makes instants of them all. Here a column stays as it is if the
- * other side is the same for all rows, so that its index serves.
+ * other side is the same for all rows, so that its index serves; see {@link LocalBounds}.
  */
 record TimeComparisons(Expressions expressions) {
 
@@ -27,8 +30,12 @@ record TimeComparisons(Expressions expressions) {
      *
      * @param keepsFirst whether the first side is also a result
      */
-    boolean align(List<Expression> sides, boolean keepsFirst) throws SQLException {
+    boolean align(Expression whole, List<Expression> sides, boolean keepsFirst) throws SQLException {
         alignRows(sides);
+        return align(Comparison.of(whole).filter(found -> found.sides().equals(sides)), sides, keepsFirst);
+    }
+
+    private boolean align(Optional<Comparison> whole, List<Expression> sides, boolean keepsFirst) throws SQLException {
         List<Expression> instants = new ArrayList<>();
         List<Expression> locals = new ArrayList<>();
         boolean hasUndeclared = false;
@@ -45,14 +52,58 @@ record TimeComparisons(Expressions expressions) {
             requireConstants(instants);
             requireConstants(locals);
             return false;
-        } else if (instants.isEmpty() || locals.isEmpty() || !casts.crossesZones(DataType.INSTANT, DataType.DATE)) {
+        } else if (locals.isEmpty() || !casts.crossesZones(DataType.INSTANT, DataType.DATE)) {
             return false;
         }
-        DataType target = keepsFirst ? expressions.types.of(sides.get(0)).unrounded() : target(instants, locals);
+        boolean meetsWallTimes = instants.isEmpty()
+                && !keepsFirst
+                && expressions.types.oneOf(locals).type().isWallTime();
+        List<Parameter> parameters = meetsWallTimes ? parametersAmong(sides) : List.of();
+        for (Expression side : parameters.isEmpty() ? List.<Expression>of() : sides) {
+            if (side.bare() instanceof Parameter && expressions.types.of(side).isInstant()) {
+                instants.add(side);
+            }
+        }
+        if (!instants.isEmpty() && keepsFirst) {
+            convert(sides, expressions.types.of(sides.get(0)).unrounded());
+        } else if (!instants.isEmpty()) {
+            compare(whole, sides, instants, target(instants, locals));
+        }
+        parameters.forEach(expressions.context::meetsWallTimes);
+        return !instants.isEmpty();
+    }
+
+    private static List<Parameter> parametersAmong(List<Expression> sides) {
+        return sides.stream()
+                .map(Expression::bare)
+                .filter(Parameter.class::isInstance)
+                .map(Parameter.class::cast)
+                .toList();
+    }
+
+    private void compare(Optional<Comparison> whole, List<Expression> sides, List<Expression> instants, DataType target)
+            throws SQLException {
+        if (target.isInstant() || expressions.casts.times.zones().session().isFixed() || expressions.isDefinition) {
+            convert(sides, target);
+        } else if (whole.isPresent() && LocalBounds.takes(expressions, whole.get())) {
+            for (Expression side : sides) {
+                if (instants.contains(side)) { // the forms of columns must not take it for a value of the column
+                    expressions.implicit.cast(side, DataType.INSTANT, new Coercion.Computed(instant -> instant));
+                } else {
+                    convert(side, target);
+                }
+            }
+            LocalBounds bounds = new LocalBounds(expressions, whole.get(), instants, target);
+            expressions.terms.put(whole.get().whole(), new Term.Computed(Term.UNTYPED, bounds::print));
+        } else {
+            convert(sides, DataType.INSTANT);
+        }
+    }
+
+    private void convert(List<Expression> sides, DataType target) throws SQLException {
         for (Expression side : sides) {
             convert(side, target);
         }
-        return true;
     }
 
     /** Rows are compared item by item. */
@@ -67,7 +118,7 @@ record TimeComparisons(Expressions expressions) {
                     items.add(row.items().get(i));
                 }
             }
-            align(items, /* keepsFirst= */ false);
+            align(Optional.empty(), items, /* keepsFirst= */ false);
         }
     }
 

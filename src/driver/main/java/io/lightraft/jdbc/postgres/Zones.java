@@ -139,6 +139,16 @@ record Zones(Zone.Named storage, Zone session, Place place, boolean isSessionInS
         return shift(toUtc(instant), zone, Reading.UTC, Form.TO_LOCAL);
     }
 
+    /**
+     * Returns a bound below all local times that stand for a stored instant or a later one. It differs from {@link
+     * #toLocal} only where the clocks change, or if only the nodes know the zone.
+     */
+    Fragment toEarliestLocal(Fragment instant, Zone zone) throws SQLException {
+        return zone instanceof Zone.Named
+                ? shift(toUtc(instant), zone, Reading.UTC_AT_EARLIEST, Form.TO_LOCAL)
+                : toUtc(instant).in("coalesce(datetime(substr($1, 1, 19), '-1 day'), $1)");
+    }
+
     /** Like {@link #toLocal}, for only the date. It is quicker. */
     Fragment toDate(Fragment instant, Zone zone) throws SQLException {
         if (clockOf(instant).isPresent()) {

@@ -12,6 +12,7 @@ import java.time.OffsetTime;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
+import java.time.zone.ZoneOffsetTransition;
 import java.util.Calendar;
 import java.util.Date;
 import java.util.Optional;
@@ -71,14 +72,39 @@ public record TimeParameters(DateTimes dateTimes) {
         if (given instanceof TimeByColumn both) {
             return besideDates(both.earlier());
         }
-        boolean isInstant =
-                given instanceof Instant || given instanceof OffsetDateTime || given instanceof ZonedDateTime;
-        if (isInstant) {
+        if (isInstant(given)) {
             return convert(given, DeclaredType.of("TIMESTAMP"), TimeKind.WALL_TIME);
         }
         return CalendarTime.unwrap(given) instanceof Date
                 ? convert(given, DeclaredType.of("DATE"), TimeKind.UNDECLARED)
                 : Optional.empty();
+    }
+
+    /** PostgreSQL's driver sends only these as instants. A Timestamp takes the type of what it meets. */
+    private static boolean isInstant(@Nullable Object given) {
+        return given instanceof Instant || given instanceof OffsetDateTime || given instanceof ZonedDateTime;
+    }
+
+    /**
+     * Returns an instant if wall times compare with it otherwise than with its local time. No wall time stands for an
+     * instant of the hour that is about to repeat, and two stand for each of the hour after a skipped one.
+     */
+    public Optional<Object> atChangeOfClocks(@Nullable Object given) {
+        if (given instanceof TimeByColumn both) {
+            return atChangeOfClocks(both.declared());
+        }
+        return Optional.ofNullable(given)
+                .filter(TimeParameters::isInstant)
+                .flatMap(this::read)
+                .map(value -> timestamp(value, TimeKind.INSTANT))
+                .filter(value -> value instanceof Instant instant && isAtChange(instant));
+    }
+
+    private boolean isAtChange(Instant instant) {
+        ZoneOffsetTransition last = dateTimes.session().getRules().previousTransition(instant.plusNanos(1));
+        ZonedDateTime local = instant.atZone(dateTimes.session());
+        return !local.equals(local.withLaterOffsetAtOverlap())
+                || (last != null && instant.isBefore(last.getInstant().plus(last.getDuration())));
     }
 
     /** Returns the day whose midnight a {@link Date} is. That is how {@code getTimestamp} gives a date. */

@@ -150,11 +150,6 @@ class TimeValuesAsOnPostgresTests {
         Instant instant = TimeSamples.instant(random, session);
         TimeZone other = TimeZone.getTimeZone(oneOf(random, TimeSamples.ZONES));
         List<Given> values = values(instant, other, random);
-        // The manual says that such a column is then compared by the local time.
-        boolean clocksChange = !session.getRules()
-                .getOffset(instant.minusSeconds(7200))
-                .equals(session.getRules().getOffset(instant.plusSeconds(7200)));
-        boolean isAmbiguous = clocksChange && type.matches("timestamp(\\(\\d\\))?");
         for (int id = 0; id < values.size(); id++) {
             Given value = values.get(id);
             String row = "(" + id + ", " + value.sql + ")";
@@ -162,8 +157,7 @@ class TimeValuesAsOnPostgresTests {
             String what = type + ", " + value.name;
             if (!same(what, instant, on -> firstColumn(on, insert, value.setter, result -> result.getString(1)))) {
                 onBoth("DELETE FROM t WHERE id = " + id);
-            } else if (!type.equals("timetz") && !value.name.equals("OffsetTime") && !isAmbiguous) {
-                // Times of day with an offset are compared as texts.
+            } else if (!type.equals("timetz") && !value.name.equals("OffsetTime")) { // those are compared as texts
                 String condition = oneOf(random, type.startsWith("timestamp") ? CONDITIONS : CONDITIONS.subList(0, 5));
                 String query = "SELECT id FROM " + oneOf(random, List.of("t", "t", "v")) + " WHERE "
                         + condition.formatted(value.sql) + " ORDER BY id";

@@ -73,7 +73,13 @@ class ZonesAsOnPostgresTests {
                     (i #comparison #moment);(#wall #comparison j);(#date #comparison j);(j BETWEEN w AND #instant);\
                     (w IN (SELECT j FROM t));(i IN (SELECT w FROM t));((w, id) < (i, 3));\
                     (d #comparison timestamptz #literal);(i #comparison timestamp #literal);\
-                    (i #comparison date #literal);(#instant #comparison #literal)""";
+                    (i #comparison date #literal);(#instant #comparison #literal);\
+                    (w #comparison #constant);(#constant #comparison #wall);(d #comparison #constant);\
+                    (w NOT BETWEEN #literal AND #constant);(#constant BETWEEN w AND w + interval '1 hour');\
+                    (w IN (#constant, #constant))""";
+            case "constant" ->
+                "timestamptz #literal;(SELECT i FROM t WHERE id = #row);(timestamptz #literal - interval '1 hour')";
+            case "row" -> "0;1;2;3;4;5";
             case "sign" -> "+;-";
             case "comparison" -> "=;<;>=;<=;<>";
             case "places" -> "0;1;3;4;5";
