@@ -48,17 +48,21 @@ final class Casts {
 
     /** Creates the casts of a statement. */
     Casts(DateTimes dateTimes) {
-        this(dateTimes, Zones.ofStatement(dateTimes));
+        this(dateTimes, sql -> false);
     }
 
-    private Casts(DateTimes dateTimes, Zones zones) {
+    Casts(DateTimes dateTimes, TimeCasts.Indexes indexes) {
+        this(dateTimes, new TimeCasts(Zones.ofStatement(dateTimes), indexes));
+    }
+
+    private Casts(DateTimes dateTimes, TimeCasts times) {
         this.dateTimes = dateTimes;
-        times = new TimeCasts(zones);
+        this.times = times;
     }
 
     /** Returns those of a definition; see {@link Zones#in}. */
     Casts in(Zones.Place definition, boolean nodesKnowZones) {
-        return new Casts(dateTimes, times.zones().in(definition, nodesKnowZones));
+        return new Casts(dateTimes, new TimeCasts(times.zones().in(definition, nodesKnowZones), times.indexes()));
     }
 
     /** Returns the offset of the stored timestamps, unless it changes with the seasons. */
@@ -198,6 +202,8 @@ final class Casts {
             return Coercion.UNCHANGED; // see castValue
         } else if (to.is(Kind.TEXT) && from.isInstant()) {
             return new Coercion.Computed(instant -> times.text(instant, Zone.Form.TEXT));
+        } else if (to.is(Kind.TEXT) && from.is(Kind.TIME) && from.time().isDeclared()) {
+            return computed(value, times::textOfTime);
         } else if (to.is(Kind.TEXT)) {
             return computed(value, Casts::toText);
         } else if (from.is(Kind.TEXT, Kind.JSON, Kind.UNKNOWN) && to.is(Kind.TIME, Kind.TIMESTAMP)) {
@@ -419,7 +425,10 @@ final class Casts {
 
     /** Whether a text spells a date, time or timestamp. */
     boolean spells(String text, DataType type) {
-        return (type.is(Kind.TIME) ? dateTimes.timeForm(text) : DateTimes.dateForm(text)).isPresent();
+        return (type.is(Kind.TIME) ? dateTimes.timeForm(text) : DateTimes.dateForm(text)).isPresent()
+                || (type.is(Kind.TIMESTAMP)
+                        && type.time().isDeclared()
+                        && TimeParameters.endOfDate(text).isPresent());
     }
 
     private Coercion constant(String text, DataType to) throws SQLException {

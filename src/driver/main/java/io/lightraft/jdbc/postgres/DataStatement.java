@@ -114,7 +114,7 @@ final class DataStatement implements DialectRules, Expressions.Context {
         names.tables().forEach(table -> tables.add(table.name().text()));
         columns = binding.columns();
         types = binding.types();
-        Casts ofStatement = new Casts(settings.dateTimes);
+        Casts ofStatement = new Casts(settings.dateTimes, this::isIndexedAs);
         casts = isView ? ofStatement.in(Zones.Place.VIEW, use == Use.VIEW) : ofStatement;
         indexed = new IndexedExpressions(catalog, new Terms());
         expressions = new Expressions(tree, names, types, this, casts);
@@ -153,6 +153,11 @@ final class DataStatement implements DialectRules, Expressions.Context {
                     for (Expression value : ownValues(row.get(i), stored.query())) {
                         if (value instanceof Literal && combined.typeFor(value).isEmpty()) {
                             storedValues.put(value, stored.columns().get(i));
+                        } else if (value.bare() instanceof Parameter parameter
+                                && row.get(i).origins().size() == 1) {
+                            takesTime(
+                                    parameter,
+                                    columns.typeOf(stored.columns().get(i)).type());
                         }
                         requireKnownDate(
                                 value, columns.typeOf(stored.columns().get(i)).type());
@@ -183,6 +188,7 @@ final class DataStatement implements DialectRules, Expressions.Context {
                         type.is(Kind.ARRAY) ? DataType.arrayOf(DataType.ofElements(cast.type())) : type);
             } else if (node instanceof Cast cast && types.of(cast).isTemporal()) {
                 noteParameters(List.of(cast.value()));
+                noteCastOutside(cast);
             } else if (node instanceof Binary operation
                     && operation.isArithmetic()
                     && types.of(operation).is(Kind.UNKNOWN, Kind.DATE)) {
@@ -603,6 +609,26 @@ final class DataStatement implements DialectRules, Expressions.Context {
     public void takesType(Parameter parameter, DataType type) {
         if (type.is(Kind.DATE, Kind.ARRAY) || !type.time().equals(TimeKind.UNDECLARED)) {
             converts(parameter, type);
+        }
+    }
+
+    /** Notes the parameter that a subquery selects, if a cast outside takes its local time. */
+    private void noteCastOutside(Cast cast) throws SQLException {
+        DataType type = types.of(cast);
+        if (!type.isInstant() && cast.value().bare() instanceof Expression.Reference name) {
+            for (Names.Origin origin :
+                    names.resolve(name).map(Names.Column::origins).orElse(List.of())) {
+                if (origin instanceof Names.Selected selected
+                        && selected.value().bare() instanceof Parameter inner) {
+                    parameters.castOutside.add(inner.number());
+                }
+            }
+        }
+    }
+
+    private void takesTime(Parameter parameter, DataType type) {
+        if (type.is(Kind.TIME, Kind.TIMESTAMP)) {
+            takesType(parameter, type);
         }
     }
 

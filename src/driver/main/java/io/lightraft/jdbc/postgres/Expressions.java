@@ -226,6 +226,7 @@ final class Expressions {
         if (node instanceof Case choice) {
             implicit.unify(choice, choice.results());
         } else if (node instanceof Call call) {
+            new OffsetTimeOrder(this).check(call);
             implicit.unify(call, call.choices());
             for (Expression key : call.isWindow() ? call.modifiers() : List.<Expression>of()) {
                 jsonb.normalize(key);

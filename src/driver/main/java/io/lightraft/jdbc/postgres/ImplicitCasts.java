@@ -75,7 +75,8 @@ final class ImplicitCasts {
             }
         }
         convertTimesInRows(sides);
-        if (new TimeComparisons(expressions).align(whole, sides, returnsFirst)
+        if (new OffsetTimeOrder(expressions).compare(whole, sides)
+                || new TimeComparisons(expressions).align(whole, sides, returnsFirst)
                 || (isSettled && sides.stream().noneMatch(side -> side.isLiteral(Literal.Kind.TEXT)))) {
             return;
         }

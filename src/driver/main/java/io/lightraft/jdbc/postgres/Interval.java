@@ -18,20 +18,35 @@ import java.util.stream.Stream;
  * A sum of constant intervals, each multiplied by a number that SQL computes. No column or result can hold one.
  *
  * @param days how many days are among its seconds, as terms of a sum. Where the clocks change, a day isn't 24 hours
+ * @param hasFineFactor whether a factor may be a fraction
  */
-record Interval(List<Part> parts, List<Fragment> days) {
+record Interval(List<Part> parts, List<Fragment> days, boolean hasFineFactor) {
     record Part(long months, BigDecimal seconds, Fragment factor) {}
 
     private static final Pattern AMOUNT = Pattern.compile("\\G\\s*([+-]?\\d{1,12}(?:\\.\\d{1,9})?)\\s*([a-z]+)\\b\\s*");
     private static final Pattern CLOCK =
             Pattern.compile("(.*?)([+-]?)(\\d{1,9}):(\\d\\d)(?::(\\d\\d(?:\\.\\d{1,9})?))?\\s*");
     private static final Pattern ISO = Pattern.compile("p([-\\d.ymwd]*)(?:t([-\\d.hms]+))?");
+    private static final int PLACES_OF_MILLIS = 3;
     private static final long DAY = 86_400;
     private static final long MONTH = 30 * DAY;
     private static final Fragment ONCE = Fragment.plain("1");
 
     Interval(List<Part> parts) {
         this(parts, List.of());
+    }
+
+    private Interval(List<Part> parts, List<Fragment> days) {
+        this(parts, days, /* hasFineFactor= */ false);
+    }
+
+    Interval withFineFactor(boolean isFine) {
+        return new Interval(parts, days, isFine);
+    }
+
+    /** Whether it may be no whole number of milliseconds, which is all that SQLite adds. */
+    boolean mayHaveMicros() {
+        return hasFineFactor || parts.stream().anyMatch(part -> part.seconds.scale() > PLACES_OF_MILLIS);
     }
 
     /** Reads a text such as {@code 1 year 2 days}, {@code 01:30:00} or {@code PT5M}. */
@@ -68,12 +83,13 @@ record Interval(List<Part> parts, List<Fragment> days) {
     static Interval ofDifference(Fragment seconds) {
         return of(seconds, "seconds")
                 .orElseThrow()
-                .withDays(seconds.map(sql -> "CAST((" + sql + ") AS INTEGER) / " + DAY));
+                .withDays(seconds.map(sql -> "CAST((" + sql + ") AS INTEGER) / " + DAY))
+                .withFineFactor(true);
     }
 
     /** Says how many days are among its seconds. */
     Interval withDays(Fragment count) {
-        return new Interval(parts, List.of(count));
+        return new Interval(parts, List.of(count), hasFineFactor);
     }
 
     private static String inUnits(String text) {
@@ -127,7 +143,8 @@ record Interval(List<Part> parts, List<Fragment> days) {
                 parts.stream()
                         .map(part -> new Part(part.months, part.seconds, product(part.factor, number)))
                         .toList(),
-                days.stream().map(term -> product(term, number)).toList());
+                days.stream().map(term -> product(term, number)).toList(),
+                hasFineFactor);
     }
 
     private static Fragment product(Fragment factor, Fragment number) {
@@ -143,7 +160,8 @@ record Interval(List<Part> parts, List<Fragment> days) {
     Interval plus(Interval other) {
         return new Interval(
                 Stream.concat(parts.stream(), other.parts.stream()).toList(),
-                Stream.concat(days.stream(), other.days.stream()).toList());
+                Stream.concat(days.stream(), other.days.stream()).toList(),
+                hasFineFactor || other.hasFineFactor);
     }
 
     boolean hasMonths() {
@@ -200,9 +218,14 @@ record Interval(List<Part> parts, List<Fragment> days) {
                 : days.stream().map(Fragment::sql).collect(Collectors.joining(" + ", "CAST(", " AS INTEGER)"));
     }
 
+    /** Returns the seconds besides its months. */
+    String seconds() {
+        return sum(parts, Part::seconds);
+    }
+
     /** Returns the seconds besides its months and whole days. */
     String otherSeconds() {
-        return "(" + sum(parts, Part::seconds) + " - " + wholeDays() + " * " + DAY + ")";
+        return "(" + seconds() + " - " + wholeDays() + " * " + DAY + ")";
     }
 
     private static String months(List<Part> parts) {

@@ -71,9 +71,14 @@ final class Intervals {
     /** Notes {@code n || ' days'}, before its operands become texts. */
     void noteConcatenation(Binary joined) throws SQLException {
         if (joined.right() instanceof Literal unit && Interval.isUnit(unit.value())) {
+            boolean isFine = mayBeFraction(joined.left());
             Interval.of(expressions.out.fragment(joined.left()), unit.value())
-                    .ifPresent(interval -> spelled.put(joined, interval));
+                    .ifPresent(interval -> spelled.put(joined, interval.withFineFactor(isFine)));
         }
+    }
+
+    private boolean mayBeFraction(Expression factor) throws SQLException {
+        return !types.of(factor).is(Kind.INTEGER);
     }
 
     void cast(Cast cast) throws SQLException {
@@ -84,7 +89,8 @@ final class Intervals {
             interval = Interval.of(both.map(sql -> sql + " ->> 0"), "months")
                     .flatMap(months -> Interval.of(both.map(sql -> sql + " ->> 1"), "seconds")
                             .map(months::plus))
-                    .map(sum -> sum.withDays(both.map(sql -> "(" + sql + " ->> 2)")));
+                    .map(sum ->
+                            sum.withDays(both.map(sql -> "(" + sql + " ->> 2)")).withFineFactor(true));
         } else if (value instanceof Literal text) {
             interval = Interval.parse(text.value());
         } else {
@@ -118,7 +124,9 @@ final class Intervals {
                 amount = named.right();
             }
             sum = sum.plus(Interval.of(call.expressions().out.fragment(amount), FIELDS.contains(field) ? field : "")
-                    .orElseThrow(() -> call.refusal("Give it years, months, weeks, days, hours, mins or secs.")));
+                    .orElseThrow(() -> call.refusal("Give it years, months, weeks, days, hours, mins or secs."))
+                    .withFineFactor(
+                            field.equals("SECS") && call.expressions().intervals.mayBeFraction(amount)));
         }
         call.expressions().intervals.waiting.put(call.node(), sum);
     }
@@ -130,8 +138,8 @@ final class Intervals {
         String operator = operation.operator();
         Interval result;
         if (!has(left) && !has(right) && operator.equals("-")) {
-            result = Interval.ofDifference(
-                    Fragment.fill(DIFFERENCE, List.of(subtracted(left, right), subtracted(right, left))));
+            List<Fragment> moments = List.of(subtracted(left, right), subtracted(right, left));
+            result = Interval.ofDifference(Times.difference(DIFFERENCE, moments, expressions.casts.times));
         } else if (operator.equals("+") || operator.equals("-")) {
             result = require(left, operation).plus(require(right, operation).signed(operator));
         } else {
@@ -144,6 +152,7 @@ final class Intervals {
             }
             result = require(isFirst ? left : right, operation)
                     .times(divides ? factor.fragment().in("1.0 / $1") : factor.fragment());
+            result = divides || mayBeFraction(isFirst ? right : left) ? result.withFineFactor(true) : result;
         }
         waiting.put(operation, result);
     }

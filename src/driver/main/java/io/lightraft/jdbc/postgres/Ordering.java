@@ -98,6 +98,8 @@ final class Ordering {
             return Optional.of(EnumOrder.position(sql, labels));
         } else if (DictionaryOrder.holdsFor(type)) {
             return Optional.of(DictionaryOrder.sortKey(sql));
+        } else if (TimeTypes.hasOffset(type)) {
+            return Optional.of(OffsetTimeOrder.sortKey(sql));
         }
         return type.is(DataType.Kind.JSON) ? Optional.of(JsonOrder.sortKey(sql)) : Optional.empty();
     }

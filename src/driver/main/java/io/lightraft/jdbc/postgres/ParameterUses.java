@@ -44,6 +44,9 @@ final class ParameterUses {
     /** Those that are compared with wall times. Where the clocks change, an instant must stay one. */
     final Set<Integer> besideWallTimes = new HashSet<>();
 
+    /** Those that a subquery selects, for a cast to a date or wall time outside it. The subquery holds an instant. */
+    final Set<Integer> castOutside = new HashSet<>();
+
     /** The types to which they are cast, also implicitly. */
     final Map<Integer, DataType> cast = new HashMap<>();
 
@@ -68,6 +71,15 @@ final class ParameterUses {
         for (int number : divided) {
             if (values.apply(number) instanceof Integer || values.apply(number) instanceof Long) {
                 types.put(number, DataType.WIDE_INTEGER);
+            }
+        }
+        for (int number : castOutside) {
+            if (!castValues.containsKey(number)
+                    && values.apply(number) instanceof CalendarTime time
+                    && !time.showsTimeOf(dateTimes.session())) {
+                throw new Refusal(
+                        "Passing parameter " + number + " through a subquery with a Calendar of another zone",
+                        "Cast the parameter itself, as in ?::timestamp.");
             }
         }
         for (int number : besideWallTimes) {

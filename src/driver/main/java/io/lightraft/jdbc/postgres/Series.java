@@ -105,7 +105,7 @@ final class Series {
                     .take(call.argument(2))
                     .orElseThrow(() -> call.refusal("Give it an interval as its step."));
             step = interval.length();
-            next = Times.plus(new Value(Fragment.plain(VALUE), call.type()), interval, call.casts().times)
+            next = Times.next(new Value(Fragment.plain(VALUE), call.type()), interval, call.casts().times)
                     .orElseThrow(() -> call.refusal("Give it a simpler step."));
         } else {
             step = call.count() == 3 ? call.value(2).fragment().in("($1 + 0)") : Fragment.plain("1");

@@ -2,19 +2,68 @@ package io.lightraft.jdbc.postgres;
 
 import io.lightraft.jdbc.postgres.DataType.Kind;
 import io.lightraft.jdbc.postgres.Zones.Place;
-import io.lightraft.jdbc.syntax.Conversion;
 import io.lightraft.jdbc.syntax.Fragment;
 import io.lightraft.jdbc.value.TimeKind;
 import java.sql.SQLException;
+import java.util.List;
 
 /** Converts computed values between dates, times, wall times and instants, in the session's zone. */
-record TimeCasts(Zones zones) {
+record TimeCasts(Zones zones, Indexes indexes) {
+
+    /** The indexes of a statement's tables. */
+    interface Indexes {
+        boolean have(String sql) throws SQLException;
+    }
+
+    /** How 24:00 is stored. */
+    static final String END_OF_DAY = "'23:59:59.999999999'";
 
     /** Whether a text is a time, and not one of the infinities. The bounds are no numbers, which a column would make of them. */
     static final String IS_FINITE = "$1 BETWEEN '0-' AND ':'";
 
     private static final int PLACES_OF_CLOCK = 3;
-    private static final Conversion MIDNIGHT = day -> day.map(sql -> "((" + sql + ") || '" + Casts.MIDNIGHT + "')");
+
+    /**
+     * Whether SQL must do without the cases for infinity, 24:00 and microseconds. Definitions have never had them, and an
+     * index serves only a statement that repeats its expression.
+     */
+    boolean staysPlain(String sql) throws SQLException {
+        return zones.place() == Place.ROW || zones.place() == Place.DEFAULT || indexes.have(sql);
+    }
+
+    private Fragment midnight(Fragment day) throws SQLException {
+        Fragment plain = day.map(sql -> "((" + sql + ") || '" + Casts.MIDNIGHT + "')");
+        return staysPlain(plain.sql())
+                        || (day.traits().isVolatile() && day.traits().isPinned())
+                ? plain
+                : day.in("($1 || iif($1 GLOB '*y', '', '" + Casts.MIDNIGHT + "'))");
+    }
+
+    /** An infinity has no time of day. */
+    private Fragment timeOfDay(Fragment moment) throws SQLException {
+        Fragment plain = moment.in("substr($1, 12)");
+        return staysPlain(plain.sql()) ? plain : plain.in("nullif($1, '')");
+    }
+
+    /** Returns a time with 24 as its hour if it is the end of the day, and without its offset. */
+    static Fragment shown(Value time) throws SQLException {
+        return time.fragment()
+                .in("iif(substr($1, 1, 18) = " + END_OF_DAY + ", '24:00:00', "
+                        + (TimeTypes.hasOffset(time.type()) ? "regexp_replace($1, '[Z+-].*', ''))" : "$1)"));
+    }
+
+    /** Returns PostgreSQL's text of a {@code time} or {@code timetz}. */
+    String textOfTime(Value time) throws SQLException {
+        String plain = withoutZeros(time.sql());
+        if (staysPlain(plain)) {
+            return plain;
+        }
+        String offset = " || regexp_replace(replace(ltrim($2, '0123456789:.'), 'Z', '+00'), ':00\\z', '')";
+        return Fragment.fill(
+                        "(" + withoutZeros("$1") + (TimeTypes.hasOffset(time.type()) ? offset : "") + ")",
+                        List.of(shown(time), time.fragment()))
+                .sql();
+    }
 
     /** Whether a value's text depends on the session's zone when it gets another type. */
     boolean crossesZones(DataType from, DataType to) {
@@ -107,13 +156,13 @@ record TimeCasts(Zones zones) {
                 time -> "substr(" + zones.toLocal(time, zones.session()).sql() + ", 12) || " + offsetOfTime(time));
     }
 
-    private static Coercion withinZone(DataType from, DataType to) {
+    private Coercion withinZone(DataType from, DataType to) {
         if (from.kind() == to.kind()) {
             return Coercion.UNCHANGED;
         } else if (from.is(Kind.DATE)) {
-            return new Coercion.Computed(MIDNIGHT);
+            return new Coercion.Computed(this::midnight);
         }
-        return new Coercion.Computed(moment -> moment.in(to.is(Kind.DATE) ? "substr($1, 1, 10)" : "substr($1, 12)"));
+        return new Coercion.Computed(moment -> to.is(Kind.DATE) ? moment.in("substr($1, 1, 10)") : timeOfDay(moment));
     }
 
     /** Returns what the session's clocks show at a moment. Other values stay as they are. */
@@ -149,7 +198,11 @@ record TimeCasts(Zones zones) {
         if (places >= PLACES_OF_CLOCK && zones.clockOf(time).isPresent()) {
             return time;
         } else if (type.is(Kind.TIME)) {
-            return rounded(time.in("'2000-01-01 ' || $1"), places).in("substr($1, 12)");
+            Fragment moment = rounded(time.in("'2000-01-01 ' || $1"), places);
+            Fragment plain = moment.in("substr($1, 12)");
+            return staysPlain(plain.sql()) || !type.time().isDeclared()
+                    ? plain
+                    : moment.in("substr(replace($1, '2" + Casts.MIDNIGHT + "', '1 ' || " + END_OF_DAY + "), 12)");
         } else if (type.isInstant() && !zones.storage().isFixed()) {
             return zones.fromUtc(rounded(zones.toUtc(time), places));
         }

@@ -3,6 +3,7 @@ package io.lightraft.jdbc.postgres;
 import io.lightraft.jdbc.postgres.DataType.Kind;
 import io.lightraft.jdbc.syntax.Conversion;
 import io.lightraft.jdbc.syntax.Expression;
+import io.lightraft.jdbc.syntax.Expression.Literal;
 import io.lightraft.jdbc.syntax.Expression.Parameter;
 import io.lightraft.jdbc.syntax.Expression.Reference;
 import io.lightraft.jdbc.syntax.Expression.Row;
@@ -152,7 +153,8 @@ record TimeComparisons(Expressions expressions) {
     /** Beside dates, a time keeps its time of day unless that is midnight. */
     private void convert(Expression side, DataType target) throws SQLException {
         Operand value = expressions.operand(side);
-        boolean isBesideDates = target.is(Kind.DATE) && !value.type().is(Kind.DATE);
+        boolean isBesideDates =
+                target.is(Kind.DATE) && !value.type().is(Kind.DATE) && !side.isLiteral(Literal.Kind.TEXT);
         DataType type = isBesideDates ? DataType.WALL_TIME : target;
         Coercion coercion = Coercion.UNCHANGED;
         if (side.bare() instanceof Parameter parameter) {

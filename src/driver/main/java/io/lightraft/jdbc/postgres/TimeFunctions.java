@@ -2,9 +2,11 @@ package io.lightraft.jdbc.postgres;
 
 import io.lightraft.jdbc.postgres.DataType.Kind;
 import io.lightraft.jdbc.postgres.Types.Typed;
+import io.lightraft.jdbc.syntax.Expression;
 import io.lightraft.jdbc.syntax.Expression.Binary;
 import io.lightraft.jdbc.syntax.Expression.Call;
 import io.lightraft.jdbc.syntax.Expression.Literal;
+import io.lightraft.jdbc.syntax.Expression.Parameter;
 import io.lightraft.jdbc.syntax.Expression.Reference;
 import io.lightraft.jdbc.syntax.Fragment;
 import io.lightraft.jdbc.text.Term;
@@ -58,19 +60,24 @@ final class TimeFunctions {
         call.replace("CAST(" + finiteField(call) + " AS REAL)");
     }
 
-    /** Fails for a column that holds an infinity, of which SQLite would give NULL or 0. An index must keep its SQL. */
+    /** Fails for an infinity, of which SQLite would give NULL or 0. An index must keep its SQL. */
     private static String finiteField(Invocation call) throws SQLException {
         String field = field(call);
         Expressions expressions = call.expressions();
-        if (!(call.argument(1).bare() instanceof Reference column)
-                || !expressions.types.of(column).is(Kind.DATE, Kind.TIMESTAMP)
+        Expression moment = call.argument(1);
+        if (!expressions.types.of(moment).is(Kind.DATE, Kind.TIMESTAMP)
+                || (moment.all(Reference.class).isEmpty()
+                        && moment.all(Parameter.class).isEmpty())
                 || expressions.isDefinition
                 || call.mayBeIndexed()
                 || expressions.context.isIndexedAs(field)) {
             return field;
         }
-        String checked =
-                "CASE WHEN " + call.value(1).operand() + " GLOB '*y' THEN " + INFINITE + " ELSE " + field + " END";
+        String check = "CASE WHEN " + call.value(1).operand() + " GLOB '*y' THEN " + INFINITE;
+        // Most fields of an infinity are NULL, so a computed time need not be computed twice for each row.
+        boolean checksFirst = moment.bare() instanceof Reference
+                || (call.argument(0) instanceof Literal name && name.value().matches("(?i)second|quarter|timezone.*"));
+        String checked = checksFirst ? check + " ELSE " + field + " END" : "coalesce(" + field + ", " + check + " END)";
         return isEpoch(call) ? checked : "CAST(" + checked + " AS NUMERIC)"; // which keeps its affinity
     }
 
@@ -103,8 +110,10 @@ final class TimeFunctions {
                             "CAST(iif($2 IS NULL, NULL, $1" + OF_OFFSET.get(name) + ") AS NUMERIC)",
                             List.of(offset, moment.fragment()))
                     .sql();
-        } else if (name.equals("second") && moment.type().is(Kind.TIME, Kind.TIMESTAMP)) { // strftime has 3 places
-            int start = moment.type().is(Kind.TIME) ? "hh:mm:s".length() : "yyyy-mm-dd hh:mm:s".length();
+        } else if (!isOfDay && moment.type().is(Kind.TIME)) {
+            return fieldOfTime(name, moment, casts);
+        } else if (name.equals("second") && moment.type().is(Kind.TIMESTAMP)) { // strftime has 3 places
+            int start = "yyyy-mm-dd hh:mm:s".length();
             Fragment time = moment.type().isInstant() ? casts.local(moment) : moment.fragment();
             return time.in("CAST(substr($1, " + start + ") AS NUMERIC)").sql();
         } else if (name.equals("quarter") && moment.isMoment()) {
@@ -118,6 +127,19 @@ final class TimeFunctions {
         }
         throw call.refusal(
                 "Take year, quarter, month, week, day, dow, isodow, doy, isoyear, hour, minute, second or epoch.");
+    }
+
+    /** SQLite would take the fields of a {@code timetz} in UTC. */
+    private static String fieldOfTime(String name, Value time, TimeCasts casts) throws SQLException {
+        String template = name.equals("second")
+                ? "CAST(substr($1, " + "hh:mm:s".length() + ") AS NUMERIC)"
+                : "CAST(strftime('" + FIELDS.get(name) + "', $1) AS NUMERIC)";
+        String plain = time.fragment().in(template).sql();
+        return casts.staysPlain(plain) || !time.type().time().isDeclared()
+                ? plain
+                : TimeCasts.shown(time)
+                        .in(name.equals("hour") ? "CAST(substr($1, 1, 2) AS NUMERIC)" : template)
+                        .sql();
     }
 
     /** A wall time counts as one in UTC. */
@@ -143,7 +165,8 @@ final class TimeFunctions {
             TimeCasts casts = call.casts().times;
             if (value.type().isUndeclared()) {
                 casts.requireOneZone();
-            } else if (value.type().isInstant() && casts.crossesZones(value.type(), DataType.DATE)) {
+            } else if (value.type().is(Kind.TIMESTAMP)
+                    && (casts.crossesZones(value.type(), DataType.DATE) || mayChange(call))) {
                 Coercion toDate = casts.conversion(value, DataType.DATE);
                 return call.computed(
                         Term.DATE,
@@ -151,6 +174,11 @@ final class TimeFunctions {
             }
         }
         return call.respelled(Invocation::keep);
+    }
+
+    /** SQLite's own function gives NULL for an infinity, but an index may have it. */
+    private static boolean mayChange(Invocation date) throws SQLException {
+        return !date.expressions().isDefinition && !date.mayBeIndexed();
     }
 
     private static boolean isDifference(Invocation call) throws SQLException {

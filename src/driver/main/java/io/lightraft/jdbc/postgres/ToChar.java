@@ -4,6 +4,7 @@ import io.lightraft.jdbc.postgres.DataType.Kind;
 import io.lightraft.jdbc.syntax.Fragment;
 import io.lightraft.jdbc.text.DecimalSql;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -60,9 +61,9 @@ final class ToChar {
         if (isNumber) {
             text = digits.matches() ? ofNumber(value, digits) : Optional.empty();
         } else if (value.type().is(Kind.TIME)) {
-            text = ofMoment(value.fragment().in("'0001-01-01 ' || $1"), pattern);
+            text = ofTime(value, pattern, call.casts().times);
         } else {
-            text = value.isMoment() ? ofMoment(call.casts().times.local(value), pattern) : Optional.empty();
+            text = value.isMoment() ? ofMoment(call.casts().times.local(value), pattern, COMPUTED) : Optional.empty();
         }
         call.replace(text.orElseThrow(
                         () -> call.refusal(
@@ -72,15 +73,30 @@ final class ToChar {
                 .sql());
     }
 
-    private static Optional<Fragment> ofMoment(Fragment moment, String pattern) throws SQLException {
+    /** SQLite would show 24:00 as 00:00. */
+    private static Optional<Fragment> ofTime(Value time, String pattern, TimeCasts casts) throws SQLException {
+        String onAnyDay = "'0001-01-01 ' || $1";
+        Optional<Fragment> plain = ofMoment(time.fragment().in(onAnyDay), pattern, COMPUTED);
+        if (plain.isEmpty()
+                || !time.type().time().isDeclared()
+                || casts.staysPlain(plain.get().sql())) {
+            return plain;
+        }
+        Map<String, String> computed = new HashMap<>(COMPUTED);
+        computed.put("HH24", "substr($1, 12, 2)");
+        return ofMoment(TimeCasts.shown(time).in(onAnyDay), pattern, computed);
+    }
+
+    private static Optional<Fragment> ofMoment(Fragment moment, String pattern, Map<String, String> computed)
+            throws SQLException {
         // The empty text keeps a view's column from being taken for a date.
         StringBuilder template = new StringBuilder("('' || strftime('");
         String rest = "', substr($1, 1, 19))";
         int end = 0;
         for (Matcher part = OF_TIME.matcher(pattern); part.find(); end = part.end()) {
             String field = Objects.requireNonNullElse(part.group(1), "").toUpperCase(Locale.ROOT);
-            if (COMPUTED.containsKey(field)) {
-                template.append(rest).append(" || ").append(COMPUTED.get(field)).append(" || strftime('");
+            if (computed.containsKey(field)) {
+                template.append(rest).append(" || ").append(computed.get(field)).append(" || strftime('");
             } else if (FORMATS.containsKey(field)) {
                 template.append(FORMATS.get(field));
             } else {

@@ -3,6 +3,7 @@ package io.lightraft.jdbc.value;
 import java.sql.Timestamp;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Calendar;
 import java.util.Date;
@@ -19,6 +20,13 @@ import org.jspecify.annotations.Nullable;
 public record CalendarTime(Date value, Calendar calendar) {
 
     private static final int NANOS_OF_MILLI = 1_000_000;
+
+    /** Whether its calendar shows the same local time as a zone. */
+    public boolean showsTimeOf(ZoneId zone) {
+        long millis = value.getTime();
+        return calendar.getTimeZone().getOffset(millis)
+                == TimeZone.getTimeZone(zone).getOffset(millis);
+    }
 
     /** Returns the date, time and offset that a value shows in a zone. */
     static OffsetDateTime shown(Date value, TimeZone zone) {

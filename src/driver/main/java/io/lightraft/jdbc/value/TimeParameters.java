@@ -15,8 +15,10 @@ import java.time.temporal.ChronoUnit;
 import java.time.zone.ZoneOffsetTransition;
 import java.util.Calendar;
 import java.util.Date;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TimeZone;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 public record TimeParameters(DateTimes dateTimes) {
 
     private static final Pattern END_OF_DAY = Pattern.compile("24:00(:00(\\.0*)?)?");
+    private static final Pattern END_OF_DATE = Pattern.compile("(\\S+[ T])" + END_OF_DAY + "(?<offset>\\s*[Z+-].*)?");
     private static final Instant FIRST = Instant.parse("-0001-12-30T00:00:00Z");
     private static final Instant LAST = Instant.parse("+10000-01-02T00:00:00Z");
 
@@ -51,12 +54,27 @@ public record TimeParameters(DateTimes dateTimes) {
             return convert(kind.isDeclared() ? both.declared() : both.earlier(), type, kind);
         } else if (type.isTimestamp() && keepsEarlierConversion(given, kind)) {
             return Optional.empty();
+        } else if (type.isTimestamp()
+                && given instanceof String text
+                && endOfDate(text).isPresent()) {
+            return endOfDate(text).flatMap(midnight -> convert(midnight, type, kind));
         } else if (type.isTime()) {
             return kind.isDeclared() ? read(given).map(value -> time(asSent(given, value), kind)) : Optional.empty();
         }
         return read(given)
                 .filter(Reading::hasDate)
                 .map(value -> type.isDate() ? asSent(given, value).local.toLocalDate() : timestamp(value, kind));
+    }
+
+    /** Returns the next day's midnight for a text such as {@code 2026-03-01 24:00}. */
+    public static Optional<String> endOfDate(String text) {
+        Matcher parts = END_OF_DATE.matcher(text);
+        if (!parts.matches()) {
+            return Optional.empty();
+        }
+        String offset = Objects.requireNonNullElse(parts.group("offset"), "");
+        return DateTimes.parseLeniently(parts.group(1) + "00:00")
+                .map(day -> day.local().plusDays(1) + offset);
     }
 
     /** PostgreSQL's driver rounds a timestamp to microseconds, which may begin the next day. */
