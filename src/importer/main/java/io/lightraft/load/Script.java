@@ -11,6 +11,7 @@ import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.SqlText;
+import io.lightraft.sql.text.SqlTexts;
 import io.lightraft.sql.text.StatementScanner;
 import io.lightraft.sql.text.Token;
 import io.lightraft.sql.text.TransactionControl;
@@ -312,7 +313,7 @@ final class Script {
      *     dump of a database that it found damaged
      */
     SqlText parse(String sql) {
-        SqlText parsed = SqlText.parse(sql);
+        SqlText parsed = SqlTexts.one(sql); // where the leader finds it again
         if (parsed.kind() == SqlText.Kind.REFUSED) {
             throw failure(parsed.code(), parsed.refusal());
         }
