@@ -203,8 +203,13 @@ final class ColumnForms {
     private Argument convert(Argument argument, ValueTarget target, TableColumn.Catalog catalog) throws SQLException {
         Object given = argument.given();
         Object value = argument.value();
-        if (value == null || value instanceof Long || target.equals(ValueTarget.NONE)) {
+        if (value == null || value instanceof Long) {
             return argument;
+        } else if (target.equals(ValueTarget.NONE)) {
+            // As a text it would sort after all numbers. Where it becomes one, the SQL has its places.
+            return compatibility.isPresent() && argument.kind() == Kind.DECIMAL
+                    ? asNumber(given, value).orElse(argument)
+                    : argument;
         } else if (given instanceof UUID id) {
             return new Argument(id, catalog.uuidForm(target.column()).write(id), Kind.PLAIN);
         } else if (mode == TypeMode.SQLITE) {
@@ -224,12 +229,19 @@ final class ColumnForms {
                 && target.use() == ValueUse.COMPARED
                 && target.column().type().isDecimal()) {
             // As a number it needs no cast, which spares the text another rewriting.
-            Optional<Object> number = Decimals.parse(converted).flatMap(Decimals::exactValue);
+            Optional<Argument> number = asNumber(given, converted);
             if (number.isPresent()) {
-                return new Argument(given, number.get(), Kind.PLAIN);
+                return number.get();
             }
         }
         return new Argument(given, converted, isDecimalText ? Kind.DECIMAL : target.kindOf(converted));
+    }
+
+    /** Returns empty for a decimal with more digits than SQLite's numbers have. */
+    private static Optional<Argument> asNumber(@Nullable Object given, Object text) {
+        return Decimals.parse(text)
+                .flatMap(Decimals::exactValue)
+                .map(number -> new Argument(given, number, Kind.PLAIN));
     }
 
     private static BoundStatement withComparisons(ParsedSql sql, List<Argument> arguments) throws SQLException {

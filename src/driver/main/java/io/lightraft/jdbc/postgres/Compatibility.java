@@ -360,6 +360,9 @@ public final class Compatibility {
             int number = i + 1;
             ParameterTypes.placesOf(values.get(i)).ifPresent(count -> places.put(number, count));
             DataType.ofValue(values.get(i)).ifPresent(type -> parameterTypes.put(number, type));
+            if (values.get(i) instanceof Boolean) {
+                parameterTypes.put(number, DataType.BOOLEAN);
+            }
         }
         return cache.derive(new ResultTypes(query, new ParameterTypes(parameterTypes, places)), lookups);
     }

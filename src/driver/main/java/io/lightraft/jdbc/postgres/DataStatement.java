@@ -681,6 +681,14 @@ final class DataStatement implements DialectRules, Expressions.Context {
     }
 
     @Override
+    public void becomesText(Expression value) {
+        if (value.bare() instanceof Parameter parameter) {
+            parameters.typed.add(parameter.number());
+            parameters.text.add(parameter.number());
+        }
+    }
+
+    @Override
     public boolean spellsNoString(Parameter parameter) {
         parameters.json.add(parameter.number());
         return settings.parameterTypes.of(parameter.number()).is(Kind.TEXT);

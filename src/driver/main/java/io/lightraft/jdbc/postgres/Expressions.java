@@ -125,6 +125,9 @@ final class Expressions {
         /** Notes that the SQL depends on whether a parameter is a boolean, a number or a text. */
         default void becomesJson(Parameter parameter) {}
 
+        /** Notes that the SQL depends on the class of a value, if that is a parameter. */
+        default void becomesText(Expression value) {}
+
         /** Whether a parameter's value is a text that {@link JsonTexts#spellsNoString}. */
         default boolean spellsNoString(Parameter parameter) {
             return false;
@@ -409,6 +412,7 @@ final class Expressions {
         intervals.noteConcatenation(operation);
         DataType type = types.of(operation);
         for (Expression part : List.of(operation.left(), operation.right())) {
+            context.becomesText(part);
             if (types.of(part).is(Kind.BYTES)) {
                 out.replace(part, casts.convert(value(part), type));
             } else if (type.is(Kind.BYTES) || !types.of(part).is(Kind.TEXT, Kind.UNKNOWN)) {
@@ -630,6 +634,9 @@ final class Expressions {
     }
 
     private Term cast(Cast cast) throws SQLException {
+        if (DataType.of(cast.type()).is(Kind.TEXT)) {
+            context.becomesText(cast.value());
+        }
         if (staysSqlites(cast)) {
             return new Term.Written(cast);
         } else if (types.of(cast).is(Kind.INTERVAL)) {

@@ -42,10 +42,18 @@ record ParameterTypes(Map<Integer, DataType> types, Map<Integer, Integer> places
         return types.getOrDefault(number, DataType.UNKNOWN);
     }
 
-    /** Returns empty for a float, and for more places than floating point holds. */
+    /** Like {@link #of}, with the places of a decimal if they are known. */
+    DataType withPlaces(int number) {
+        Integer count = places.get(number);
+        return count != null && of(number).equals(DataType.NUMERIC) ? DataType.ofScale(count) : of(number);
+    }
+
+    /** Returns empty for a float, and for more digits than floating point holds. */
     static Optional<Integer> placesOf(@Nullable Object value) {
         if (value instanceof BigDecimal number) {
-            return Optional.of(Math.max(0, number.scale())).filter(places -> places <= Decimals.DIGITS);
+            return Optional.of(Math.max(0, number.scale()))
+                    .filter(places -> places <= Decimals.DIGITS
+                            && Decimals.exactValue(number).isPresent());
         }
         return value instanceof Integer || value instanceof Long || value instanceof Short
                 ? Optional.of(0)

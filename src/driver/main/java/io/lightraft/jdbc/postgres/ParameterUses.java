@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +38,9 @@ final class ParameterUses {
 
     /** Those that become JSON, or are compared with what {@code ->>} gives. */
     final Set<Integer> json = new HashSet<>();
+
+    /** Those that become part of a text. */
+    final Set<Integer> text = new HashSet<>();
 
     /** Those whose values are written into the SQL. */
     final Set<Integer> written = new HashSet<>();
@@ -102,14 +106,25 @@ final class ParameterUses {
                 DataType.ofValue(value).ifPresent(type -> types.put(number, type));
             }
         });
+        text.forEach(number -> typeInText(values.apply(number)).ifPresent(type -> types.put(number, type)));
         json.forEach(number -> typeInJson(values.apply(number)).ifPresent(type -> types.put(number, type)));
         Map<Integer, Integer> places = new HashMap<>();
-        exact.forEach(
-                number -> ParameterTypes.placesOf(values.apply(number)).ifPresent(count -> places.put(number, count)));
+        Stream.of(exact, text, json)
+                .flatMap(Set::stream)
+                .forEach(number ->
+                        ParameterTypes.placesOf(values.apply(number)).ifPresent(count -> places.put(number, count)));
         Map<Integer, String> texts = new HashMap<>();
         written.forEach(number ->
                 Optional.ofNullable(values.apply(number)).ifPresent(value -> texts.put(number, value.toString())));
         return new Reading(new ParameterTypes(types, places, texts), castValues);
+    }
+
+    private static Optional<DataType> typeInText(@Nullable Object value) {
+        return switch (value) {
+            case Boolean _ -> Optional.of(DataType.BOOLEAN);
+            case byte[] _ -> Optional.of(DataType.of("bytea"));
+            case null, default -> Optional.empty();
+        };
     }
 
     private static Optional<DataType> typeInJson(@Nullable Object value) {

@@ -66,6 +66,7 @@ final class TextFunctions {
 
     /** Unlike a cast, this writes a boolean as one letter. */
     private static String asText(Invocation call, int argument) throws SQLException {
+        call.expressions().context.becomesText(call.argument(argument));
         Value value = call.value(argument);
         String text = call.casts().assign(value, DataType.TEXT);
         return value.type().is(Kind.BOOLEAN) ? "substr(" + text + ", 1, 1)" : text;

@@ -245,7 +245,7 @@ final class Types {
                 yield column.isPresent() ? typed(column.get()) : UNKNOWN;
             }
             case Literal literal -> Typed.of(ofLiteral(literal));
-            case Parameter parameter -> Typed.of(parameters.of(parameter.number()));
+            case Parameter parameter -> Typed.of(parameters.withPlaces(parameter.number()));
             case Subquery subquery -> {
                 List<Names.Column> row = names.columns(subquery);
                 yield row.size() == 1 ? typed(row.get(0)) : UNKNOWN;

@@ -19,6 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -102,6 +103,51 @@ class ParameterTypesTests {
                 LocalDate.parse("2026-07-01"))) {
             assertThat(answer(lightraft, sql, value)).as("with %s", value).isEqualTo(answer(postgres, sql, value));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT concat('x', ?)",
+                "SELECT concat_ws('-', ?, ?)",
+                "SELECT format('<%s>', ?)",
+                "SELECT 'x'::text || ?",
+                "SELECT ?::text",
+                "SELECT CAST(? AS varchar(40))"
+            })
+    void aValueIsSpelledInATextAsItsClassSays(String sql) throws SQLException {
+        for (Object value : List.of(
+                true,
+                7,
+                5.0,
+                new BigDecimal("1.50"),
+                new byte[] {1, -1},
+                OffsetDateTime.parse("2026-06-30T22:30Z"),
+                LocalDateTime.parse("2026-07-01T00:30"),
+                LocalDate.parse("2026-07-01"))) {
+            assertThat(answer(lightraft, sql, value)).as("with %s", value).isEqualTo(answer(postgres, sql, value));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT ? AS x UNION SELECT 10 ORDER BY x",
+                "SELECT x FROM (VALUES (10), (?)) given(x) ORDER BY x",
+                "SELECT min(x) FROM (SELECT ? AS x UNION ALL SELECT n FROM sale) given",
+                "SELECT count(DISTINCT x) FROM (VALUES (9.5), (?)) given(x)",
+                "SELECT ?",
+                "SELECT json_build_array(?)"
+            })
+    void aDecimalWithoutAColumnIsANumber(String sql) throws SQLException {
+        BigDecimal value = new BigDecimal("9.50");
+
+        assertThat(answer(lightraft, sql, value)).isEqualTo(answer(postgres, sql, value));
+    }
+
+    @Test
+    void aSelectedBooleanIsOne() throws SQLException {
+        assertThat(answer(lightraft, "SELECT ?", true)).isEqualTo(answer(postgres, "SELECT ?", true));
     }
 
     /** Gives all parameters the same value. */
