@@ -65,7 +65,7 @@ final class ArrayFunctions {
     /** PostgreSQL gives NULL for no rows. */
     static void aggregate(Invocation call) throws SQLException {
         requireOneDimension(call);
-        call.aggregate("json_group_array", call.value(0).sql());
+        call.aggregate("json_group_array", call.value(0).padded().sql());
         call.replace("nullif(" + call.sql() + ", '[]')");
     }
 

@@ -392,6 +392,7 @@ final class Expressions {
         boolean ignoresCase =
                 operation.operator().endsWith("*") || types.of(operation.left()).ignoresCase();
         RegularExpressions.translate(this, operation, operation.right());
+        pad(operation, operation.left());
         if (isDefinition) {
             out.replace(operation.operatorSpan(), ignoresCase ? match + " '(?i)' ||" : match);
         } else {
@@ -400,6 +401,13 @@ final class Expressions {
                     "(" + value(operation.left()).operand() + " " + match
                             + (ignoresCase ? " '(?si)' || " : " '(?s)' || ")
                             + value(operation.right()).operand() + ")");
+        }
+    }
+
+    /** Lets a pattern or function see an operand {@link Value#padded}. A definition must survive a change of the type. */
+    void pad(Expression whole, Expression operand) throws SQLException {
+        if (types.of(operand).isPadded() && !isDefinition && !context.mayBeIndexed(whole)) {
+            out.replace(operand, value(operand).padded().sql());
         }
     }
 
@@ -431,6 +439,9 @@ final class Expressions {
                 || (like.operator().equals("LIKE")
                         && context.likeRespectsCase()
                         && types.of(like.value()).ignoresCase());
+        if (like.operator().endsWith("LIKE")) {
+            pad(like, like.value());
+        }
         if (!ignoresCase) {
             group(like.value(), like.operator());
         }

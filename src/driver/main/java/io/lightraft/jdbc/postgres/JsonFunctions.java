@@ -187,7 +187,7 @@ final class JsonFunctions {
                                 : call.casts().convert(value, DataType.TEXT))
                         + ", ' ', 'T'))";
             case INTEGER, UNKNOWN -> "json_quote(" + value.sql() + ")";
-            default -> "json_quote('' || (" + call.casts().assign(value, DataType.TEXT) + "))";
+            default -> "json_quote('' || (" + call.casts().assign(value.padded(), DataType.TEXT) + "))";
         };
     }
 }

@@ -80,7 +80,8 @@ final class Signatures {
         // Texts
         row("LOWER", DataType.TEXT, LetterCase.LOWER::translate);
         row("UPPER", DataType.TEXT, LetterCase.UPPER::translate);
-        row("LENGTH OCTET_LENGTH", DataType.INTEGER, KEPT);
+        row("LENGTH", DataType.INTEGER, KEPT);
+        row("OCTET_LENGTH", DataType.INTEGER, TextFunctions::octetLength);
         row("CHAR_LENGTH CHARACTER_LENGTH", DataType.INTEGER, renamed("length"));
         row("TRIM REPLACE REVERSE", DataType.TEXT, KEPT);
         row("SHA256 UNISTR", DataType.UNKNOWN, KEPT);

@@ -67,9 +67,15 @@ final class TextFunctions {
     /** Unlike a cast, this writes a boolean as one letter. */
     private static String asText(Invocation call, int argument) throws SQLException {
         call.expressions().context.becomesText(call.argument(argument));
+        call.expressions().pad(call.node(), call.argument(argument));
         Value value = call.value(argument);
         String text = call.casts().assign(value, DataType.TEXT);
         return value.type().is(Kind.BOOLEAN) ? "substr(" + text + ", 1, 1)" : text;
+    }
+
+    static void octetLength(Invocation call) throws SQLException {
+        call.keep();
+        call.expressions().pad(call.node(), call.argument(0));
     }
 
     static void trim(Invocation call) throws SQLException {

@@ -37,6 +37,14 @@ record Value(Fragment fragment, DataType type) implements Operand {
         return fragment.let(expression).sql();
     }
 
+    /** Adds the spaces of a {@code char(n)}, which aren't stored. Patterns and a type's output see them, but no cast does. */
+    Value padded() throws SQLException {
+        int length = type.isPadded() && !isParameter() ? type.size().precision() : 0;
+        return length == 0
+                ? this
+                : new Value(fragment.in("iif($1 NOT NULL, format('%!-" + length + "s', $1), NULL)"), DataType.TEXT);
+    }
+
     /** Returns the SQL in parentheses. */
     String operand() {
         return "(" + sql() + ")";
