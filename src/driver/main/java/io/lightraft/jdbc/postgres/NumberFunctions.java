@@ -56,7 +56,7 @@ final class NumberFunctions {
                     Term.DECIMAL,
                     round -> round.replace("(round(" + round.value(0).operand() + " / " + unit + ") * " + unit + ")"));
         } else if (call.count() == 1
-                && call.type().is(Kind.FLOAT)
+                && number.type().is(Kind.FLOAT)
                 && !call.expressions().isDefinition
                 && !call.mayBeIndexed()) {
             return call.respelled(round -> round.replace(Casts.rounded(round.value(0))));

@@ -55,11 +55,12 @@ final class Signatures {
 
         // Numbers
         row("ABS", OF_ARGUMENT, KEPT);
-        row("SIGN", OF_ARGUMENT, NumberFunctions::ofExactValue);
+        row("SIGN", Types::ofSign, NumberFunctions::ofExactValue);
         row("FLOOR CEIL CEILING TRUNC", Types::ofRounded, NumberFunctions::ofExactValue);
         rule("ROUND", Types::ofRounded, NumberFunctions::round);
         rule("MOD", Types::ofRemainder, NumberFunctions::mod);
-        row("SQRT POWER EXP LN LOG LOG10 PI DEGREES RADIANS SIN COS TAN ASIN ACOS ATAN ATAN2", DataType.DOUBLE, KEPT);
+        row("SQRT POWER EXP LN LOG LOG10", Types::ofPower, KEPT);
+        row("PI DEGREES RADIANS SIN COS TAN ASIN ACOS ATAN ATAN2", DataType.DOUBLE, KEPT);
         row("POW", DataType.UNKNOWN, KEPT); // Hibernate's dialect computes with it by SQLite's rules
         row("COT SINH COSH TANH ASINH ACOSH ATANH", DataType.DOUBLE, KEPT);
         rule("RANDOM", always(DataType.DOUBLE), call -> call.computed(Term.DECIMAL, NumberFunctions::random));

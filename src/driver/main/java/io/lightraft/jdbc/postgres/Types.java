@@ -380,9 +380,7 @@ final class Types {
         } else if (left.type.is(Kind.INTERVAL) || right.type.is(Kind.INTERVAL)) {
             return Typed.of(DataType.INTERVAL);
         }
-        if (operator.equals("/") && (roundsInteger(operation.left()) || roundsInteger(operation.right()))) {
-            return Typed.of(common(left.type, common(right.type, DataType.DOUBLE)));
-        } else if (!operator.equals("/")) {
+        if (!operator.equals("/")) {
             left = beside(right, operation.left());
             right = beside(left, operation.right());
         }
@@ -398,14 +396,6 @@ final class Types {
         boolean isExact = Typed.of(left.type).places.isPresent()
                 && Typed.of(right.type).places.isPresent();
         return new Typed(isExact ? DataType.ofScale(places) : type, OptionalInt.of(places), /* isComputed= */ true);
-    }
-
-    /** PostgreSQL has these functions only for fractions, so their results are divided as floats. */
-    private boolean roundsInteger(Expression value) throws SQLException {
-        return value.bare() instanceof Call call
-                && call.arguments().size() == 1
-                && call.function().matches("FLOOR|CEIL|CEILING|TRUNC|ROUND|SIGN")
-                && of(call).is(Kind.INTEGER);
     }
 
     /** Returns the type of an operand. Beside a decimal with known places, a parameter has those of its value. */
@@ -501,12 +491,30 @@ final class Types {
         return typed.type.isNumber() ? typed : UNKNOWN;
     }
 
+    /** PostgreSQL has powers and logarithms for decimals too, and takes integers as floats. */
+    Typed ofPower(Call call) throws SQLException {
+        boolean isDecimal = oneOf(call.arguments()).type.is(Kind.DECIMAL) && dialect == Dialect.POSTGRESQL;
+        return Typed.computed(isDecimal ? DataType.NUMERIC : DataType.DOUBLE);
+    }
+
+    Typed ofSign(Call sign) throws SQLException {
+        return asFraction(oneOf(sign.arguments()));
+    }
+
+    /** For a function that PostgreSQL has only for fractions. */
+    private Typed asFraction(Typed argument) {
+        boolean isCast = argument.type.is(Kind.INTEGER)
+                && !argument.type.equals(DataType.LONG_SUM)
+                && dialect == Dialect.POSTGRESQL;
+        return isCast ? Typed.of(DataType.DOUBLE).guessedIf(argument.isGuessed) : ifNumber(argument);
+    }
+
     Typed ofRounded(Call call) throws SQLException {
         DataType type = call.arguments().isEmpty()
                 ? DataType.UNKNOWN
                 : of(call.arguments().get(0));
         if (!type.is(Kind.DECIMAL)) {
-            return ifNumber(Typed.of(type));
+            return call.arguments().size() == 1 ? asFraction(Typed.of(type)) : ifNumber(Typed.of(type));
         }
         OptionalInt places = placesAskedFor(call);
         return Typed.of(places.isPresent() ? DataType.ofScale(Math.max(0, places.getAsInt())) : DataType.NUMERIC);
