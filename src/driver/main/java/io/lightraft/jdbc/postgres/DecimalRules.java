@@ -118,6 +118,14 @@ final class DecimalRules {
         return value.let(number -> DecimalSql.ifBelow(LIMIT, number, DecimalSql.significant(number)));
     }
 
+    /** Rounds what a definition computes for a column that has no scale. */
+    static Fragment withoutError(Value computed) throws SQLException {
+        Typed typed = Typed.of(computed.type());
+        return hasFewPlaces(typed)
+                ? DecimalSql.stored(computed.fragment(), typed.places().orElseThrow())
+                : toDigits(computed.fragment());
+    }
+
     /** A result is read with its places, which would show the error if there are many. */
     void prepareResult(Item item) throws SQLException {
         if (roundsToDigits(item.value()) && types.typed(item.value()).places().isPresent()) {

@@ -2,6 +2,7 @@ package io.lightraft.jdbc.postgres;
 
 import static io.lightraft.jdbc.text.SqlNames.quote;
 
+import io.lightraft.jdbc.postgres.DataType.Kind;
 import io.lightraft.jdbc.syntax.Dialect;
 import io.lightraft.jdbc.syntax.Fragment;
 import io.lightraft.jdbc.syntax.SyntaxTree;
@@ -181,6 +182,11 @@ final class TableEdit {
 
     /** {@code types=declared} doesn't see what SQLite computes for a column, so constants and scales are converted here. */
     private static Fragment stored(Value value, DataType type, Casts casts) throws SQLException {
+        if (type.equals(DataType.NUMERIC)
+                && value.type().is(Kind.DECIMAL)
+                && value.constant().isEmpty()) {
+            return DecimalRules.withoutError(value);
+        }
         boolean needsForm =
                 (value.text().isPresent() && !type.isPadded()) || type.size().hasScale();
         Coercion coercion = needsForm ? casts.conversion(value, type) : casts.assignment(value, type);
