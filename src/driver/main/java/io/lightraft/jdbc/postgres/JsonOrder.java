@@ -19,9 +19,11 @@ final class JsonOrder {
 
     private JsonOrder() {}
 
-    /** Returns SQL that gives a number as a number, and a string without its quotes. */
+    /** Gives a number as a number, and a string without its quotes. JSON's null comes before both. */
+    private static final String SORT_KEY = "iif($1 = 'null', -9e999, $1 ->> '$')";
+
     static String sortKey(String json) {
-        return "((" + json + ") ->> '$')";
+        return SORT_KEY.replace("$1", "(" + json + ")");
     }
 
     /** Converts the sides of a comparison with JSON, unless an index has it. Call it before that is rewritten. */
@@ -42,7 +44,7 @@ final class JsonOrder {
         for (Expression side : sides) {
             String json = expressions.out.sql(side);
             if (!comparison.isEquality()) {
-                expressions.out.replace(side, sortKey(json));
+                expressions.out.convert(side, value -> value.in(SORT_KEY));
             } else if (byValue) {
                 expressions.out.convert(side, value -> JsonSql.converted(JsonSql.COMPARABLE, value));
             } else if (!isMinified(side)) {
