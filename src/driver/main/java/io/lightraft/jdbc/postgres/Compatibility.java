@@ -329,7 +329,7 @@ public final class Compatibility {
             }
 
             @Override
-            public List<DataType> types(String query) throws SQLException {
+            public List<ResultTypes.Copied> types(String query) throws SQLException {
                 return new ResultTypes(query, ParameterTypes.NONE).forCopy(cache.catalog(session));
             }
         };

@@ -29,6 +29,9 @@ import java.util.UUID;
  */
 record ResultTypes(String sql, ParameterTypes parameters) implements TableKeys.Derivation<List<DeclaredType>> {
 
+    /** @param limit the {@link Declaration#limit} of the one column that it selects, or "" */
+    record Copied(DataType type, String limit) {}
+
     private interface Declaring<T> {
         T of(Binding binding, Names.Column column) throws SQLException;
     }
@@ -39,9 +42,26 @@ record ResultTypes(String sql, ParameterTypes parameters) implements TableKeys.D
     }
 
     /** Returns the types for a table that holds the result. */
-    List<DataType> forCopy(TableColumn.Catalog catalog) throws SQLException {
+    List<Copied> forCopy(TableColumn.Catalog catalog) throws SQLException {
         return ofColumns(
-                catalog, (binding, column) -> binding.types().typed(column).type());
+                catalog,
+                (binding, column) -> new Copied(binding.types().typed(column).type(), limitOf(binding, column)));
+    }
+
+    private static String limitOf(Binding binding, Names.Column column) throws SQLException {
+        Optional<Names.Column> source = Optional.of(column);
+        while (source.isPresent() && source.get().origins().size() == 1) {
+            switch (source.get().origins().getFirst()) {
+                case Names.Stored stored -> {
+                    return binding.columns().column(stored).declaration().limit();
+                }
+                case Names.Selected selected ->
+                    source = selected.value().bare() instanceof Reference name
+                            ? binding.names().resolve(name)
+                            : Optional.empty();
+            }
+        }
+        return "";
     }
 
     private <T> List<T> ofColumns(TableColumn.Catalog catalog, Declaring<T> declared) throws SQLException {

@@ -14,6 +14,7 @@ import java.sql.SQLSyntaxErrorException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
@@ -25,7 +26,7 @@ final class Statements {
         /** Returns it in SQLite's SQL. A view's query must compute a random value only once for each row. */
         String rewrite(String query, boolean isView) throws SQLException;
 
-        List<DataType> types(String query) throws SQLException;
+        List<ResultTypes.Copied> types(String query) throws SQLException;
 
         TableColumn.Catalog catalog() throws SQLException;
     }
@@ -42,6 +43,8 @@ final class Statements {
         "CREATE STATISTICS",
         "DROP STATISTICS"
     };
+
+    private static final String ENUM = "ENUM ";
 
     private static final String[] TEMPORARY = {"TEMP", "TEMPORARY", "LOCAL TEMPORARY", "GLOBAL TEMPORARY"};
 
@@ -175,27 +178,48 @@ final class Statements {
     /** SQLite would erase the columns' types. A view shows those that aren't computed, with BLOB for mixed values. */
     private void createTableAs(Name table, Cursor words) throws SQLException {
         String written = words.ahead().rest();
-        List<DataType> inferred = queries.types(written);
+        List<ResultTypes.Copied> inferred = queries.types(written);
         schema.run("CREATE TEMP VIEW copied_rows AS " + query(words, /* isView= */ false));
         List<String> names = schema.columns("copied_rows");
         List<String> shown = schema.names("SELECT iif(type = 'BLOB', '', type) FROM pragma_table_info('copied_rows')");
+        schema.run("DROP VIEW temp.copied_rows");
+        boolean isTyped = inferred.size() == names.size();
         List<String> columns = new ArrayList<>();
         for (int i = 0; i < names.size(); i++) {
-            DataType selected = inferred.size() == names.size() ? inferred.get(i) : DataType.UNKNOWN;
-            String type = selected.size().name(); // as in PostgreSQL, without a length or scale
-            // Of a UNION of integers and decimals, SQLite shows the first.
-            boolean isInferred = !type.isEmpty()
-                    && (DeclaredType.of(shown.get(i)).mayBeComputed()
-                            || DataType.of(shown.get(i)).kind()
-                                    != DataType.of(type).kind());
-            Optional<String> kindOfTime = selected.isTemporal() ? selected.check(names.get(i)) : Optional.empty();
-            columns.add(quote(names.get(i)) + " " + (isInferred ? type : shown.get(i))
-                    + kindOfTime.map(check -> " " + check).orElse(""));
+            columns.add(column(names.get(i), isTyped ? inferred.get(i).type() : DataType.UNKNOWN, shown.get(i)));
         }
-        schema.run("DROP VIEW temp.copied_rows");
-        schema.run("CREATE TABLE " + tables.head(table) + "(" + String.join(", ", columns) + ")");
+        CreateTable copy = Objects.requireNonNull(
+                CreateTable.parse("CREATE TABLE " + tables.head(table) + "(" + String.join(", ", columns) + ")"));
+        TableEdit edit = new TableEdit(table.name(), copy, tables);
+        for (int i = 0; isTyped && i < names.size(); i++) {
+            if (!inferred.get(i).limit().isEmpty()) {
+                edit.setType(copy.columns().get(i), typeOf(inferred.get(i)));
+            }
+        }
+        schema.run(copy.sql());
         schema.run(queries.rewrite(
                 "INSERT INTO " + quote(table.name()) + " SELECT * FROM (" + written + ")", /* isView= */ false));
+    }
+
+    private static String column(String name, DataType selected, String shown) {
+        String type = selected.size().name(); // as in PostgreSQL, without a length or scale
+        // Of a UNION of integers and decimals, SQLite shows the first.
+        boolean isInferred = !type.isEmpty()
+                && (DeclaredType.of(shown).mayBeComputed()
+                        || DataType.of(shown).kind() != DataType.of(type).kind());
+        Optional<String> kindOfTime = selected.isTemporal() ? selected.check(name) : Optional.empty();
+        return quote(name) + " " + (isInferred ? type : shown)
+                + kindOfTime.map(check -> " " + check).orElse("");
+    }
+
+    /** Only its limit tells an enum from a text, and names the type of an array's elements. */
+    private DataType typeOf(ResultTypes.Copied source) throws SQLException {
+        if (source.limit().startsWith(ENUM)) {
+            return tables.enums.find(source.limit().substring(ENUM.length())).orElse(source.type());
+        }
+        return source.type().is(DataType.Kind.ARRAY)
+                ? DataType.arrayOf(DataType.ofElementsIn(source.limit()))
+                : source.type();
     }
 
     private void createView(Cursor words, String kind, boolean replaces) throws SQLException {

@@ -33,7 +33,9 @@ record TemporaryCopy(String head, String query) {
     /** SQLite erases the types of such a table, so nothing would say what a timestamp holds. */
     void refuseTimestamps(TableColumn.Catalog catalog) throws SQLException {
         if (new ResultTypes(query, ParameterTypes.NONE)
-                .forCopy(catalog).stream().anyMatch(type -> type.isInstant() || type.isWallTime())) {
+                .forCopy(catalog).stream()
+                        .map(ResultTypes.Copied::type)
+                        .anyMatch(type -> type.isInstant() || type.isWallTime())) {
             throw new Refusal(
                     "CREATE TEMP TABLE … AS with a timestamp, outside the URL's zone",
                     "Create the table with its columns, and fill it with INSERT … SELECT.");
