@@ -88,7 +88,9 @@ final class CatalogTypes implements Types.Columns {
             DataType named = DataType.of(declared.name() + size);
             String definitions = named.is(Kind.TEXT) ? String.join(";", catalog.definitions(column.table())) : "";
             DataType type = DataType.ofColumn(column.name(), named, definitions).with(declaration);
-            boolean isStrict = declaration.hasSchema() || !declaration.limit().isEmpty();
+            boolean isStrict = declaration.hasSchema()
+                    || declaration.isAutoincrement()
+                    || !declaration.limit().isEmpty();
             typed = Typed.of(type).guessedIf(!isStrict && isLoose(type));
             known.put(column, typed);
         }

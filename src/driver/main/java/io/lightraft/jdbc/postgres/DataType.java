@@ -66,7 +66,7 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
     static final DataType INTEGER = integer("INTEGER", Integer.SIZE);
     static final DataType BIGINT = integer("BIGINT", Long.SIZE);
 
-    /** An INTEGER whose range is unknown: a generated key, or what SQLite's SQL has declared or cast. */
+    /** An INTEGER whose range is unknown: what SQLite's SQL has declared or cast. */
     static final DataType WIDE_INTEGER = integer("INTEGER", Long.SIZE);
 
     /** A sum of {@code bigint}. PostgreSQL makes it a decimal, so a division keeps its fraction. */
@@ -279,7 +279,9 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
             DataType wide = DOUBLE.declared.equals(declared) ? DOUBLE : FLOAT;
             return declaration.limit().equals("REAL") ? REAL : wide;
         } else if (declared.equals(INTEGER.declared)) {
-            return declaration.limit().matches("32 BITS|SERIAL") ? INTEGER : WIDE_INTEGER;
+            // A generated key is a bigserial, unless it is known to be a serial.
+            DataType wide = declaration.isAutoincrement() && declaration.limit().isEmpty() ? BIGINT : WIDE_INTEGER;
+            return declaration.limit().matches("32 BITS|SERIAL") ? INTEGER : wide;
         }
         return withLimit(declaration.limit());
     }

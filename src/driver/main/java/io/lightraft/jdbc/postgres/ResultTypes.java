@@ -3,20 +3,16 @@ package io.lightraft.jdbc.postgres;
 import io.lightraft.jdbc.keys.TableKeys;
 import io.lightraft.jdbc.postgres.Types.Typed;
 import io.lightraft.jdbc.syntax.Expression;
-import io.lightraft.jdbc.syntax.Expression.Binary;
 import io.lightraft.jdbc.syntax.Expression.Call;
 import io.lightraft.jdbc.syntax.Expression.Reference;
 import io.lightraft.jdbc.syntax.Names;
 import io.lightraft.jdbc.syntax.Nesting;
-import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.text.Declaration;
 import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.text.TableColumn;
 import io.lightraft.jdbc.value.DeclaredType;
 import java.sql.SQLException;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -97,8 +93,7 @@ record ResultTypes(String sql, ParameterTypes parameters) implements TableKeys.D
                 type.isPadded()
                         ? new DeclaredType(DeclaredType.PADDED, type.size().precision(), 0)
                         : DataType.UNKNOWN.size();
-            case INTEGER ->
-                (Types.isLong(type) || hasBigserial(binding, column) ? DataType.BIGINT : DataType.UNKNOWN).size();
+            case INTEGER -> (Types.isLong(type) ? DataType.BIGINT : DataType.UNKNOWN).size();
             case JSON -> type.equals(DataType.JSONB) ? DeclaredType.JSONB : DeclaredType.JSON;
             case UUID -> DeclaredType.UUID_OBJECT;
             case UNKNOWN -> (adds(column) ? DataType.BIGINT : type).size();
@@ -107,37 +102,10 @@ record ResultTypes(String sql, ParameterTypes parameters) implements TableKeys.D
         };
     }
 
-    /** Whether an integer is such a key, or is computed from one by arithmetic. */
-    private static boolean hasBigserial(Binding binding, Names.Column column) throws SQLException {
-        for (Names.Origin origin : column.origins()) {
-            Deque<Expression> operands =
-                    new ArrayDeque<>(origin instanceof Names.Selected selected ? List.of(selected.value()) : List.of());
-            while (!operands.isEmpty()) {
-                Expression operand = operands.pop().bare();
-                if (operand instanceof Binary operation && operation.isArithmetic()) {
-                    operands.addAll(List.of(operation.left(), operation.right()));
-                } else if (isBigserial(binding.bases().of(operand))) {
-                    return true;
-                }
-            }
-        }
-        return isBigserial(binding.bases().of(column));
-    }
-
-    /** A generated key counts as one unless it is known to be a {@code serial}. */
-    private static boolean isBigserial(Optional<CreateTable.Column> column) {
-        return column.filter(key -> key.constraints().stream().anyMatch(CreateTable.Constraint::isAutoincrement)
-                        && Declaration.limitOf(key).isEmpty())
-                .isPresent();
-    }
-
     private static DeclaredType ofArray(Binding binding, Names.Column column) throws SQLException {
         Optional<Expression> aggregated = aggregated(binding, column, new Nesting());
         if (aggregated.isPresent()) {
-            DataType element = binding.types().of(aggregated.get());
-            return (isBigserial(binding.bases().of(aggregated.get())) ? DataType.BIGINT : element)
-                    .size()
-                    .inArray();
+            return binding.types().of(aggregated.get()).size().inArray();
         }
         DataType element = DataType.ofElementsIn(
                 binding.bases().of(column).map(Declaration::limitOf).orElse(""));

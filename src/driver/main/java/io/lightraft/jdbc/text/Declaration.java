@@ -10,12 +10,19 @@ import java.util.Map;
  * @param limit the "VARCHAR(20)" of its constraint "title fits VARCHAR(20)", or ""
  * @param collation in upper case, or ""
  * @param isKey whether it is a part of the primary key
+ * @param isAutoincrement whether it is a key that SQLite generates, and never gives twice
  * @param hasSchema whether its table was created in PostgreSQL's SQL, so that a TEXT or INTEGER stands for no other type
  */
-public record Declaration(String limit, String collation, boolean isKey, boolean isAlwaysGenerated, boolean hasSchema) {
+public record Declaration(
+        String limit,
+        String collation,
+        boolean isKey,
+        boolean isAutoincrement,
+        boolean isAlwaysGenerated,
+        boolean hasSchema) {
 
     /** For a column of a view, or of a virtual or temporary table. */
-    public static final Declaration NONE = new Declaration("", "", false, false, false);
+    public static final Declaration NONE = new Declaration("", "", false, false, false, false);
 
     /** The name of the NOT NULL constraint of a column that is GENERATED ALWAYS AS IDENTITY. */
     public static final String ALWAYS_GENERATED = "generated always";
@@ -44,6 +51,7 @@ public record Declaration(String limit, String collation, boolean isKey, boolean
                 limitOf(column),
                 collation,
                 isKey,
+                column.constraints().stream().anyMatch(CreateTable.Constraint::isAutoincrement),
                 isAlwaysGenerated(column),
                 table.head().contains("/* in schema "));
     }
