@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * A statement with its parameter values.
  *
  * @param values a Long, Double, String, byte[] or null for each parameter
- * @param unbound the program's values for a text of several statements, each of which is bound when its turn comes
+ * @param unbound the program's values for what is bound only when its turn comes: several statements, or calls of sequences
  * @param rewriting what has made it, or null if it doesn't depend on the schema
  */
 record BoundStatement(

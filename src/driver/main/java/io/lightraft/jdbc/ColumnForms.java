@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +58,10 @@ final class ColumnForms {
         public OptionalInt from(TableColumn.Catalog catalog) throws SQLException {
             return TypedSql.scaleOfResult(sql, catalog);
         }
+    }
+
+    private interface Converting {
+        BoundStatement run() throws SQLException;
     }
 
     final TypeMode mode;
@@ -95,15 +100,18 @@ final class ColumnForms {
     /** Converts a statement and its values for the schema as it is known now. */
     BoundStatement rewrite(ParsedSql sql, Dialect dialect, List<Argument> given, TableKeys.Query query)
             throws SQLException {
-        BoundStatement converted;
+        return withCurrentSchema(sql, () -> convert(sql, dialect, given, query))
+                .rewrittenBy(lookups -> rewrite(sql, dialect, given, lookups));
+    }
+
+    private BoundStatement withCurrentSchema(ParsedSql sql, Converting conversion) throws SQLException {
         try {
-            converted = convert(sql, dialect, given, query);
+            return conversion.run();
         } catch (SQLDataException | SQLSyntaxErrorException | Refusal e) {
             // No node sees this statement, so none can say that the column has had another type for a while.
             sql.tables().forEach(tables::forget);
-            converted = convert(sql, dialect, given, query);
+            return conversion.run();
         }
-        return converted.rewrittenBy(lookups -> rewrite(sql, dialect, given, lookups));
     }
 
     private BoundStatement convert(ParsedSql sql, Dialect dialect, List<Argument> given, TableKeys.Query query)
@@ -112,17 +120,49 @@ final class ColumnForms {
             Typing typing = new Typing(sql.text(), kinds(sql, dialect, given), mode, dateTimes);
             return withValues(tables.derive(typing, query), given, query);
         }
-        Compatibility.Translated translated = compatibility
+        Compatibility.Translated translated = translate(sql, given, query);
+        return withValues(translated.statement(), replaced(given, translated.castValues()), query);
+    }
+
+    private Compatibility.Translated translate(ParsedSql sql, List<Argument> given, TableKeys.Query query)
+            throws SQLException {
+        return compatibility
                 .orElseThrow()
                 .rewrite(
                         sql,
                         number -> number > given.size()
                                 ? null
                                 : given.get(number - 1).given(),
-                        casts -> kinds(sql, dialect, replaced(given, casts)),
+                        casts -> kinds(sql, Dialect.POSTGRESQL, replaced(given, casts)),
                         query);
-        List<Argument> cast = replaced(given, translated.castValues());
-        return withValues(translated.statement(), cast, query);
+    }
+
+    /** Like {@link #rewrite}, for a statement that {@link Compatibility#callsSequences}. It runs those calls. */
+    BoundStatement draw(ParsedSql sql, List<Argument> given, Compatibility.Session session) throws SQLException {
+        return withCurrentSchema(sql, () -> drawOnce(sql, given, session)).rewrittenBy(_ -> draw(sql, given, session));
+    }
+
+    private BoundStatement drawOnce(ParsedSql sql, List<Argument> given, Compatibility.Session session)
+            throws SQLException {
+        Compatibility.Translated translated = translate(sql, given, session);
+        int count = translated.draws().ownParameters();
+        if (given.size() < count) {
+            throw new SQLException(
+                    "Parameter " + (given.size() + 1) + " is not set. Use a PreparedStatement.",
+                    SqlStates.WRONG_PARAMETERS);
+        }
+        List<Argument> own = replaced(given, translated.castValues()).subList(0, count);
+        TypedSql statement = translated.statement();
+        List<Long> drawn = compatibility.orElseThrow().draw(translated.draws(), session, (index, soFar) -> {
+            BoundStatement query = withValues(statement.before().get(index), followedBy(own, soFar), session);
+            return session.run(query.sql(), query.values().toArray()).getFirst();
+        });
+        return withValues(statement, followedBy(own, drawn), session);
+    }
+
+    private static List<Argument> followedBy(List<Argument> own, List<Long> drawn) {
+        return Stream.concat(own.stream(), drawn.stream().map(value -> new Argument(value, value, Kind.PLAIN)))
+                .toList();
     }
 
     /** @param values by the number of their parameter */

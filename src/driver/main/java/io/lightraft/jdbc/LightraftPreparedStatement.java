@@ -4,6 +4,7 @@ import io.lightraft.jdbc.base.Unsupported;
 import io.lightraft.jdbc.hrana.Column;
 import io.lightraft.jdbc.metadata.ColumnsMetaData;
 import io.lightraft.jdbc.metadata.ParametersMetaData;
+import io.lightraft.jdbc.postgres.Compatibility;
 import io.lightraft.jdbc.postgres.Untranslated;
 import io.lightraft.jdbc.syntax.Dialect;
 import io.lightraft.jdbc.text.ParsedSql;
@@ -88,7 +89,7 @@ final class LightraftPreparedStatement extends LightraftStatement
         }
         if (connection.transactions.isEmpty()) {
             return connection.forms.bind(sql, given, this::querySchema).attributed(attribution);
-        } else if (given.isEmpty() || sql.statements().size() > 1) {
+        } else if (given.isEmpty() || sql.statements().size() > 1 || Compatibility.callsSequences(sql)) {
             return new BoundStatement(sql, List.of()).attributed(attribution).toBeBoundTo(given);
         }
         PostgresTransactions transactions = connection.transactions.get();

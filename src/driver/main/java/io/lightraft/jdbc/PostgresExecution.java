@@ -62,8 +62,7 @@ final class PostgresExecution implements Runner {
         applySettings(1);
         Executed executed = switch (compatibility.handling(sql)) {
             case SENT -> noted(sqlite.runOne(rewritten(statement), rows));
-            case USES_SEQUENCES ->
-                noted(drawAndSend(rewritten(statement), sql.text().endsWith(CachedDraws.MARK)));
+            case USES_SEQUENCES -> noted(drawAndSend(statement, sql.text().endsWith(CachedDraws.MARK)));
             case INTERPRETED -> interpret(statement);
             case SETTING -> set(statement);
             case IGNORED -> new Executed(sql, false, NOTHING);
@@ -97,7 +96,7 @@ final class PostgresExecution implements Runner {
         return executed;
     }
 
-    /** A single statement with parameters was rewritten when they were bound. */
+    /** A single statement with parameters was rewritten when they were bound, unless it calls a sequence. */
     private BoundStatement rewritten(BoundStatement statement) throws SQLException {
         if (!statement.unbound().isEmpty()) {
             return connection
@@ -217,10 +216,10 @@ final class PostgresExecution implements Runner {
     }
 
     private BoundStatement drawn(BoundStatement statement) throws SQLException {
-        BoundStatement drawn =
-                statement.withSql(compatibility.drawValues(statement.parsed(), statement.values(), steps));
-        BoundStatement.Rewriting rewriting = statement.rewriting();
-        return rewriting == null ? drawn : drawn.rewrittenBy(query -> drawn(rewriting.repeat(query)));
+        return connection
+                .forms
+                .draw(statement.parsed(), statement.unbound(), steps)
+                .attributed(statement.attribution());
     }
 
     private Executed interpret(BoundStatement statement) throws SQLException {

@@ -2,7 +2,6 @@ package io.lightraft.jdbc.postgres;
 
 import io.lightraft.jdbc.keys.TableKeys;
 import io.lightraft.jdbc.syntax.Dialect;
-import io.lightraft.jdbc.syntax.SyntaxTree;
 import io.lightraft.jdbc.text.AssumedSchema;
 import io.lightraft.jdbc.text.Insert;
 import io.lightraft.jdbc.text.ParameterKind;
@@ -12,6 +11,7 @@ import io.lightraft.jdbc.text.TypedSql;
 import io.lightraft.jdbc.value.DateTimes;
 import io.lightraft.jdbc.value.DeclaredType;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +47,7 @@ public final class Compatibility {
     public enum Handling {
         /** It is sent after {@link #rewrite}. */
         SENT,
-        /** It is sent after {@link #rewrite} and {@link #drawValues}. */
+        /** It is sent after {@link #rewrite} and {@link #draw}. */
         USES_SEQUENCES,
         /** It needs {@link #interpret}. */
         INTERPRETED,
@@ -67,7 +67,7 @@ public final class Compatibility {
      *
      * @param castValues what is sent in the place of the program's values, by the parameter's number
      */
-    public record Translated(TypedSql statement, Map<Integer, Object> castValues) {}
+    public record Translated(TypedSql statement, Map<Integer, Object> castValues, Draws draws) {}
 
     /** Tells the kinds of a statement's values, when some have been replaced by their {@link Translated#castValues}. */
     public interface Kinds {
@@ -81,7 +81,12 @@ public final class Compatibility {
      * @param sent the statement with those comments
      */
     private record Rewritten(
-            TypedSql statement, String assumed, TypedSql sent, ParameterUses parameters, RepeatedKeys keys) {}
+            TypedSql statement,
+            String assumed,
+            TypedSql sent,
+            ParameterUses parameters,
+            RepeatedKeys keys,
+            Draws draws) {}
 
     /** What a {@link Rewritten} depends on, besides the schema. */
     private record Rewriting(String sql, DataStatement.Settings settings, DataStatement.Use use)
@@ -118,7 +123,12 @@ public final class Compatibility {
                                         settings.dateTimes().session()))
                         .strip();
                 return new Rewritten(
-                        typed, assumed, typed.assuming(assumed), statement.parameterUses(), statement.upsertedKeys());
+                        typed,
+                        assumed,
+                        typed.assuming(assumed),
+                        statement.parameterUses(),
+                        statement.upsertedKeys(),
+                        statement.draws());
             } catch (Refusal refusal) {
                 throw refusal.within(sql);
             }
@@ -173,10 +183,10 @@ public final class Compatibility {
         return INTERPRETED.contains(sql.firstWord()) ? Handling.INTERPRETED : Handling.SENT;
     }
 
-    private static boolean callsSequences(ParsedSql sql) throws SQLException {
+    public static boolean callsSequences(ParsedSql sql) throws SQLException {
         return sql.mayCallSequences()
                 && sql.tree(Dialect.POSTGRESQL)
-                        .filter(tree -> !SequenceCalls.in(tree.root()).isEmpty())
+                        .filter(tree -> !SequenceCalls.in(tree).isEmpty())
                         .isPresent();
     }
 
@@ -224,21 +234,25 @@ public final class Compatibility {
                 ? usual
                 : cache.derive(rewriting(rows, reading.types(), kinds.with(castValues)), query);
         if (copy.isEmpty() && catalogs.isEmpty()) {
-            return new Translated(rewritten.sent, castValues);
+            return new Translated(rewritten.sent, castValues, rewritten.draws);
         }
         String translated = rewritten.statement.sql().text();
         String whole = copy.map(TemporaryCopy::head).orElse("")
                 + (catalogs.isPresent() ? catalogs.get().around(translated, query) : translated);
-        return new Translated(rewritten.statement.withText(whole).assuming(rewritten.assumed), castValues);
+        List<TypedSql> before = new ArrayList<>();
+        for (TypedSql first : rewritten.statement.before()) { // a TEMP table's query has none
+            before.add(first.withText(catalogs.orElseThrow().around(first.sql().text(), query)));
+        }
+        TypedSql statement = rewritten.statement.withText(whole).assuming(rewritten.assumed);
+        return new Translated(statement.after(before), castValues, rewritten.draws);
     }
 
-    /** Runs the calls of sequences in a statement that has been rewritten, and puts their results in their places. */
-    public String drawValues(ParsedSql sql, List<@Nullable Object> values, Session session) throws SQLException {
-        Optional<SyntaxTree> tree = sql.tree(Dialect.SQLITE);
-        return tree.isEmpty() ? sql.text() : new SequenceCalls(tree.get(), values, sequenceUse, session).draw();
+    /** Runs a statement's calls of sequences, and returns the values of the parameters that stand for them. */
+    public List<Long> draw(Draws draws, Session session, Draws.Queries queries) throws SQLException {
+        return draws.run(sequenceUse, session, queries);
     }
 
-    /** Whether a rollback would undo the last call of {@link #drawValues}. */
+    /** Whether a rollback would undo the last {@link #draw}. */
     public boolean hasDrawnUncommitted() {
         return sequenceUse.isLastCallUncommitted();
     }

@@ -100,8 +100,7 @@ final class DataStatement implements DialectRules, Expressions.Context {
 
     private final CombinedTimes combined;
 
-    /** The calls that have been rewritten, with the names of their sequences. */
-    private final IdentityHashMap<Call, String> sequenceCalls = new IdentityHashMap<>();
+    private final SequenceCalls sequenceCalls;
 
     DataStatement(Binding binding, Settings settings, Use use) throws SQLException {
         isView = use != Use.STATEMENT;
@@ -121,6 +120,7 @@ final class DataStatement implements DialectRules, Expressions.Context {
         out = expressions.out;
         clauses = new Clauses(binding, out);
         ordering = new Ordering(binding, out);
+        sequenceCalls = new SequenceCalls(tree, out);
         labels = new Labels(binding, out);
         errors = new RowErrors(expressions);
         ranges = new Ranges(expressions);
@@ -239,6 +239,9 @@ final class DataStatement implements DialectRules, Expressions.Context {
     /** A node's operands have no SQL of their own once it is replaced, so what changes them comes first. */
     @Override
     public void write(Syntax node) throws SQLException {
+        if (node instanceof Syntax.Insert) {
+            sequenceCalls.finish();
+        }
         expressions.jsonTexts.convertWithin(node);
         errors.guard(node);
         Conversion toLabel = enums.compare(node);
@@ -267,6 +270,7 @@ final class DataStatement implements DialectRules, Expressions.Context {
         if (node instanceof Select select) {
             expressions.series.addSource(select);
         } else if (node instanceof Query query) {
+            sequenceCalls.order(query, ordering);
             ordering.finish(query);
         } else if (node instanceof Item item
                 && item.value() instanceof Expression.Reference date
@@ -276,12 +280,26 @@ final class DataStatement implements DialectRules, Expressions.Context {
             // With FROM, SQLite computes all new values before it changes a row. Otherwise a subquery sees the changes.
             out.wrap(update.assignments().get(update.assignments().size() - 1), "", " FROM (SELECT 1)");
         }
-        if (!(node instanceof Expression) && node.span().equals(tree.root().span())) {
-            SequenceCalls.requireDrawable(tree, sequenceCalls);
-            if (isView && node instanceof Query query) {
-                QueryColumns.fixRandomValuesOf(query, out);
-            }
+        if (isView
+                && node instanceof Query query
+                && query.span().equals(tree.root().span())) {
+            QueryColumns.fixRandomValuesOf(query, out);
         }
+    }
+
+    @Override
+    public int addedParameters() {
+        return sequenceCalls.addedParameters();
+    }
+
+    @Override
+    public List<String> queriesBefore() {
+        return sequenceCalls.queries();
+    }
+
+    /** Call it when the statement has been printed. */
+    Draws draws() {
+        return sequenceCalls.draws();
     }
 
     private void refuseGeneratedValues() throws SQLException {
@@ -530,12 +548,7 @@ final class DataStatement implements DialectRules, Expressions.Context {
 
     @Override
     public String sequenceCall(Call call, String sequence) throws SQLException {
-        sequenceCalls.put(call, sequence);
-        List<String> values = new ArrayList<>();
-        for (Expression value : call.arguments().subList(1, call.arguments().size())) {
-            values.add(out.sql(value));
-        }
-        return SequenceCalls.written(call.function(), sequence, sequenceCalls.size(), values);
+        return sequenceCalls.replacement(call, sequence);
     }
 
     @Override

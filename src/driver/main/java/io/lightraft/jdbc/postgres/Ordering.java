@@ -3,6 +3,7 @@ package io.lightraft.jdbc.postgres;
 import io.lightraft.jdbc.syntax.Expression;
 import io.lightraft.jdbc.syntax.Expression.Reference;
 import io.lightraft.jdbc.syntax.Expression.Star;
+import io.lightraft.jdbc.syntax.Finder;
 import io.lightraft.jdbc.syntax.Fragment;
 import io.lightraft.jdbc.syntax.Name;
 import io.lightraft.jdbc.syntax.Names;
@@ -48,6 +49,7 @@ final class Ordering {
     private final IdentityHashMap<Item, String> values = new IdentityHashMap<>();
 
     private final IdentityHashMap<Select, List<String>> rows = new IdentityHashMap<>();
+    private final IdentityHashMap<Query, List<Key>> orders = new IdentityHashMap<>();
     private final Binding binding;
     private final EnumOrder enums;
     private final NotNull notNull;
@@ -113,12 +115,34 @@ final class Ordering {
             for (Item term : query.order()) {
                 keys.add(translate(term, query));
             }
+            orders.put(query, keys);
             for (Syntax arm : query.arms()) {
                 if (arm instanceof Select select && select.distinctOn().isPresent()) {
                     keepFirstRows(select, query.arms().size() == 1 ? keys : List.of());
                 }
             }
         }
+    }
+
+    /**
+     * Returns the translated ORDER BY of one SELECT for a window, which knows neither aliases nor positions.
+     *
+     * @param early finds what PostgreSQL computes before it sorts. The window has no order if a term has that
+     */
+    String forWindow(Query query, Finder early) throws SQLException {
+        StringJoiner order = new StringJoiner(", ", "ORDER BY ", "").setEmptyValue("");
+        for (Key key : orders.getOrDefault(query, List.of())) {
+            OptionalInt position = names.positionOf(key.term.value(), query);
+            List<Names.Origin> values = position.isPresent()
+                    ? names.columns(query).get(position.getAsInt()).origins()
+                    : List.of(new Names.Selected(key.term.value()));
+            if (values.stream()
+                    .anyMatch(value -> value instanceof Names.Selected selected && early.findsIn(selected.value()))) {
+                return "";
+            }
+            order.add(key.sql + key.direction);
+        }
+        return order.toString();
     }
 
     /** Call it for each query, when its arms have their SQL. */

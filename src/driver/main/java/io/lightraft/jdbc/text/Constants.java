@@ -48,6 +48,7 @@ final class Constants {
 
     Constants(
             SyntaxTree tree,
+            int addedParameters,
             ValueSources sources,
             IndexedExpressions indexed,
             Printer printer,
@@ -59,7 +60,7 @@ final class Constants {
         this.catalog = catalog;
         this.dateTimes = dateTimes;
         int count = tree.parameters().stream().mapToInt(Parameter::number).max().orElse(0);
-        for (int given = 0; given < count; given++) {
+        for (int given = 0; given < count + addedParameters; given++) {
             uses.add(new Use(given, ValueTarget.NONE));
         }
         for (Call call : tree.all(Call.class)) {

@@ -23,7 +23,8 @@ public record Pass(SyntaxTree tree, Names names, Terms terms, Rewriter out, Dial
         ValueSources sources = new ValueSources(tree, names, terms, catalog, kinds);
         IndexedExpressions indexed = new IndexedExpressions(catalog, terms);
         Printer printer = new Printer(tree, terms, out);
-        Constants constants = new Constants(tree, sources, indexed, printer, catalog, dateTimes);
+        Constants constants =
+                new Constants(tree, rules.addedParameters(), sources, indexed, printer, catalog, dateTimes);
         StoredValues stored = new StoredValues(sources, constants, printer);
         TypedComparisons compared = new TypedComparisons(sources, constants, indexed, printer, dateTimes.asMillis());
         DecimalDivisions divisions = new DecimalDivisions(sources, printer);
@@ -43,6 +44,8 @@ public record Pass(SyntaxTree tree, Names names, Terms terms, Rewriter out, Dial
             compared.convertAlternatives(nodes);
         }
         stored.convertResults();
-        return constants.statement(printer.print(rules));
+        TypedSql statement = constants.statement(printer.print(rules));
+        return statement.after(
+                rules.queriesBefore().stream().map(constants::statement).toList());
     }
 }

@@ -22,8 +22,20 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** A statement as it is sent for one schema, with the columns of its parameters. */
-public record TypedSql(ParsedSql sql, List<Parameter> parameters) {
+/**
+ * A statement as it is sent for one schema, with the columns of its parameters.
+ *
+ * @param before see {@link DialectRules#queriesBefore}
+ */
+public record TypedSql(ParsedSql sql, List<Parameter> parameters, List<TypedSql> before) {
+
+    TypedSql(ParsedSql sql, List<Parameter> parameters) {
+        this(sql, parameters, List.of());
+    }
+
+    public TypedSql after(List<TypedSql> queries) {
+        return new TypedSql(sql, parameters, queries);
+    }
 
     /**
      * A use of a parameter. The indexes count from 0.
@@ -44,7 +56,7 @@ public record TypedSql(ParsedSql sql, List<Parameter> parameters) {
 
     /** Returns it with another text around the same parameters. */
     public TypedSql withText(String text) {
-        return new TypedSql(ParsedSql.of(text), parameters);
+        return new TypedSql(ParsedSql.of(text), parameters, before);
     }
 
     /** Returns it with an {@link AssumedSchema#comment}. */

@@ -77,6 +77,7 @@ class RefusalsTests {
             DELETE FROM t RETURNING (SELECT count(*) FROM grandchild) => Read those rows first
             UPDATE t SET id = 2 RETURNING (SELECT count(t) FROM child) => Read those rows first
             INSERT INTO t(id) VALUES (1), (2) ON CONFLICT (id) DO UPDATE SET name = (SELECT max(name) FROM t) => use excluded
+            SELECT nextval('s'), generate_series(1, 3) => Only an INSERT … SELECT can select it
             SELECT (id, name) IS NULL FROM t => Use its values one by one
             """)
     void theErrorSaysWhatToWrite(String sql, String advice) {
