@@ -132,9 +132,13 @@ final class ArrayFunctions {
                 new Span(/* start= */ left.span().end(), /* end= */ set.start()),
                 lookup.isNegated() ? " NOT IN " : " IN ");
         if (lookup.form() == Form.IN_LIST) {
+            Optional<String> indexed = expressions.jsonTexts.compare(search, lookup.sides(), !lookup.isNegated());
             keepOnly(lookup.others(), set, "(", ")");
-        } else if (lookup.others().get(0) instanceof Subquery) {
-            expressions.lookUp(left);
+            if (indexed.isPresent()) {
+                out.wrap(search, "(" + indexed.get() + " AND ", ")");
+            }
+        } else if (lookup.others().get(0) instanceof Subquery rows) {
+            expressions.lookUp(left, rows);
             keepOnly(lookup.others(), set, "", "");
         } else {
             Expression array = ((Call) search.right()).arguments().get(0);
@@ -143,9 +147,12 @@ final class ArrayFunctions {
                     ? literal(text.get(), expressions.types.of(left), expressions.casts)
                     : out.sql(array);
             expressions.makeExact(left);
-            out.replace(
-                    set,
-                    "(SELECT value FROM json_each(coalesce(" + json + ", '[null]')))"); // so that no array gives NULL
+            String elements = "FROM json_each(coalesce(" + json + ", '[null]'))"; // so that no array gives NULL
+            if (JsonTexts.isExtraction(left)) {
+                expressions.jsonTexts.search(search, lookup.isNegated(), elements);
+            } else {
+                out.replace(set, "(SELECT value " + elements + ")");
+            }
         }
     }
 

@@ -284,8 +284,8 @@ final class Expressions {
             operation(operation);
         } else if (node instanceof Like like) {
             like(like);
-        } else if (node instanceof In in && in.set() instanceof Subquery) {
-            lookUp(in.value());
+        } else if (node instanceof In in && in.set() instanceof Subquery rows) {
+            lookUp(in.value(), rows);
         } else if (node instanceof Between || node instanceof In) {
             compare((Expression) node, sides(node), node instanceof In ? "IN" : "BETWEEN");
         } else if (node instanceof Unary sign && "+-".contains(sign.operator()) && intervals.has(sign.operand())) {
@@ -483,7 +483,10 @@ final class Expressions {
     }
 
     /** Prepares the value before {@code IN (SELECT …)}. */
-    void lookUp(Expression value) throws SQLException {
+    void lookUp(Expression value, Subquery rows) throws SQLException {
+        if (types.of(rows).is(Kind.TEXT) && !isDefinition) {
+            jsonTexts.convert(value);
+        }
         makeExact(value);
         group(value, "IN");
     }

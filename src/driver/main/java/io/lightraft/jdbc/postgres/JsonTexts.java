@@ -181,6 +181,23 @@ final class JsonTexts {
         return lookup;
     }
 
+    /**
+     * Makes a {@code ->>} and the elements of an array meet as texts. A further condition lets an index on it find the rows.
+     *
+     * @param elements the FROM clause that lists them
+     */
+    void search(Binary whole, boolean isNegated, String elements) throws SQLException {
+        Expression left = whole.left();
+        boolean usesIndex = !isNegated && !isIndexedAsText(left) && expressions.context.mayBeIndexed(left);
+        String stored = "(%s) IN (SELECT value %2$s UNION ALL SELECT value ->> '$' %2$s WHERE json_valid(value))"
+                .formatted(out.sql(left), elements);
+        convert(left);
+        out.replace(whole.right(), "(SELECT iif(type IN ('true', 'false'), type, '' || value) " + elements + ")");
+        if (usesIndex) {
+            out.wrap(whole, "(" + stored + " AND ", ")");
+        }
+    }
+
     private boolean isAnyIndexed(List<Expression> values) throws SQLException {
         for (Expression value : values) {
             if (expressions.context.mayBeIndexed(value)) {
@@ -214,6 +231,8 @@ final class JsonTexts {
                 meetsText |= expressions.context.spellsNoString(parameter);
             } else if (text instanceof Literal literal && literal.kind() == Literal.Kind.TEXT) {
                 meetsText |= spellsNoString(literal.value());
+            } else if (expressions.types.of(other).is(Kind.TEXT)) {
+                meetsText = true;
             } else if (expressions.types.of(other).isNumber()
                     || expressions.types.of(other).is(Kind.BOOLEAN)) {
                 return false;
