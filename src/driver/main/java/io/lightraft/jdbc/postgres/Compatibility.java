@@ -11,6 +11,7 @@ import io.lightraft.jdbc.text.TypedSql;
 import io.lightraft.jdbc.value.DateTimes;
 import io.lightraft.jdbc.value.DeclaredType;
 import java.sql.SQLException;
+import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -378,6 +379,30 @@ public final class Compatibility {
                 parameterTypes.put(number, DataType.BOOLEAN);
             }
         }
-        return cache.derive(new ResultTypes(query, new ParameterTypes(parameterTypes, places)), lookups);
+        List<DeclaredType> row = resultTypes(query, parameterTypes, places, lookups);
+        if (!parameterTypes.containsValue(DataType.INSTANT)) {
+            return row;
+        }
+        // An instant may have been sent as the wall time that it meets. Only the pass knows, so ask it if that matters.
+        Map<Integer, DataType> local = new HashMap<>(parameterTypes);
+        local.replaceAll((number, type) -> type.isInstant() ? DataType.WALL_TIME : type);
+        if (row.equals(resultTypes(query, local, places, lookups))) {
+            return row;
+        }
+        IntFunction<@Nullable Object> given = number -> number > values.size() ? null : values.get(number - 1);
+        rewrite(ParsedSql.of(query), given, casts -> List.of(), lookups)
+                .castValues()
+                .forEach((number, sent) -> {
+                    if (sent instanceof LocalDateTime) {
+                        parameterTypes.put(number, DataType.WALL_TIME);
+                    }
+                });
+        return resultTypes(query, parameterTypes, places, lookups);
+    }
+
+    private List<DeclaredType> resultTypes(
+            String query, Map<Integer, DataType> types, Map<Integer, Integer> places, TableKeys.Query lookups)
+            throws SQLException {
+        return cache.derive(new ResultTypes(query, new ParameterTypes(types, places)), lookups);
     }
 }

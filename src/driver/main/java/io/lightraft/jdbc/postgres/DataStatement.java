@@ -646,6 +646,11 @@ final class DataStatement implements DialectRules, Expressions.Context {
     }
 
     @Override
+    public void keepsOffset(Parameter parameter) {
+        parameters.withOffset.add(parameter.number());
+    }
+
+    @Override
     public void meetsWallTimes(Parameter parameter) {
         converts(parameter, DataType.WALL_TIME);
         parameters.besideWallTimes.add(parameter.number());

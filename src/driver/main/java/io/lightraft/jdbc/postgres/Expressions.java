@@ -108,6 +108,9 @@ final class Expressions {
         /** Notes that a parameter is taken as a wall time, unless it is an instant that its local time can't stand for. */
         default void meetsWallTimes(Parameter parameter) {}
 
+        /** Notes that a parameter with an offset keeps it, so that the values beside it are converted. */
+        default void keepsOffset(Parameter parameter) {}
+
         /** Has the driver convert a parameter's value to a type. */
         default void converts(Parameter parameter, DataType type) {}
 

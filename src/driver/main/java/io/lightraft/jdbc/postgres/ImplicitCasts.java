@@ -233,7 +233,7 @@ final class ImplicitCasts {
             if (type.is(Kind.TIME, Kind.TIMESTAMP) && choice.bare() instanceof Parameter parameter) {
                 expressions.context.takesType(parameter, type);
                 if (type.isWallTime() && casts.times.crossesZones(DataType.INSTANT, type)) {
-                    expressions.context.meetsWallTimes(parameter);
+                    expressions.context.keepsOffset(parameter);
                 }
             }
             boolean isTruth = type.is(Kind.BOOLEAN) && choice instanceof Literal text && Casts.isTruth(text.value());

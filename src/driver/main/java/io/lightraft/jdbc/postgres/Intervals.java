@@ -161,13 +161,18 @@ final class Intervals {
     private Fragment subtracted(Expression side, Expression other) throws SQLException {
         TimeCasts casts = expressions.casts.times;
         Value value = expressions.value(side);
-        DataType type = types.of(other).is(Kind.TIMESTAMP) && !(other.bare() instanceof Parameter)
+        boolean givesInstant = types.of(other).isInstant() && !value.type().isUndeclared() && !value.isParameter();
+        DataType type = types.of(other).is(Kind.TIMESTAMP) && (!(other.bare() instanceof Parameter) || givesInstant)
                 ? types.of(other).unrounded()
                 : value.type();
         Fragment moment = value.fragment();
         if (side.bare() instanceof Parameter parameter) {
             type = types.of(other).is(Kind.DATE) ? DataType.WALL_TIME : type;
             expressions.context.takesType(parameter, type);
+            if (type.isWallTime() && casts.crossesZones(DataType.INSTANT, type)) {
+                expressions.context.keepsOffset(parameter);
+                type = value.type().isInstant() ? DataType.INSTANT : type;
+            }
         } else {
             type = value.type().is(Kind.TIMESTAMP) ? TimeTypes.common(value.type(), type) : type;
             Coercion coercion = expressions.casts.conversion(value, type);

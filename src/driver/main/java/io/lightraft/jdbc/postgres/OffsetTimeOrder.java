@@ -6,6 +6,7 @@ import io.lightraft.jdbc.syntax.Expression.Call;
 import io.lightraft.jdbc.syntax.Expression.Parameter;
 import io.lightraft.jdbc.syntax.Expression.Row;
 import io.lightraft.jdbc.text.Comparison;
+import io.lightraft.jdbc.value.TimeKind;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -26,11 +27,18 @@ record OffsetTimeOrder(Expressions expressions) {
     boolean compare(Expression whole, List<Expression> sides) throws SQLException {
         boolean isEquality = Comparison.of(whole).map(Comparison::isEquality).orElse(true);
         boolean hasPlainTime = false;
+        boolean hasDeclaredTime = false;
         for (Expression side : sides) {
             DataType type = expressions.types.of(side);
             hasPlainTime |= type.is(Kind.TIME) && !TimeTypes.hasOffset(type) && !(side.bare() instanceof Parameter);
+            hasDeclaredTime |= type.is(Kind.TIME) && type.time().holds() == TimeKind.Holds.WALL_TIME;
             if (!isEquality && side.bare() instanceof Row row) {
                 refuse(whole, row.items());
+            }
+        }
+        for (Expression side : hasDeclaredTime ? sides : List.<Expression>of()) {
+            if (side.bare() instanceof Parameter parameter) {
+                expressions.context.keepsOffset(parameter);
             }
         }
         Optional<DataType> type = withOffset(sides);
@@ -41,6 +49,9 @@ record OffsetTimeOrder(Expressions expressions) {
             Coercion coercion = Coercion.UNCHANGED;
             if (side.bare() instanceof Parameter parameter) {
                 expressions.context.takesType(parameter, type.get());
+                if (hasPlainTime) { // then it may have been sent as one
+                    coercion = expressions.casts.times.conversion(Operand.of(DataType.TIME), type.get());
+                }
             } else {
                 coercion = expressions.casts.conversion(expressions.operand(side), type.get());
             }

@@ -2,8 +2,10 @@ package io.lightraft.jdbc.postgres;
 
 import io.lightraft.jdbc.value.CalendarTime;
 import io.lightraft.jdbc.value.DateTimes;
+import io.lightraft.jdbc.value.TimeKind;
 import io.lightraft.jdbc.value.TimeParameters;
 import java.sql.SQLException;
+import java.time.OffsetTime;
 import java.time.temporal.Temporal;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -50,6 +52,9 @@ final class ParameterUses {
 
     /** Those that a subquery selects, for a cast to a date or wall time outside it. The subquery holds an instant. */
     final Set<Integer> castOutside = new HashSet<>();
+
+    /** Those that meet wall times or times of day, and give them their own type if they have an offset. */
+    final Set<Integer> withOffset = new HashSet<>();
 
     /** The types to which they are cast, also implicitly. */
     final Map<Integer, DataType> cast = new HashMap<>();
@@ -107,6 +112,14 @@ final class ParameterUses {
             }
         });
         text.forEach(number -> typeInText(values.apply(number)).ifPresent(type -> types.put(number, type)));
+        for (int number : withOffset) {
+            new TimeParameters(dateTimes).withOffset(values.apply(number)).ifPresent(value -> {
+                castValues.put(number, value);
+                types.put(
+                        number,
+                        value instanceof OffsetTime ? DataType.TIME.holding(TimeKind.INSTANT) : DataType.INSTANT);
+            });
+        }
         json.forEach(number -> typeInJson(values.apply(number)).ifPresent(type -> types.put(number, type)));
         Map<Integer, Integer> places = new HashMap<>();
         Stream.of(exact, text, json)

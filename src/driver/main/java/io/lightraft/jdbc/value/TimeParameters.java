@@ -108,14 +108,20 @@ public record TimeParameters(DateTimes dateTimes) {
      * instant of the hour that is about to repeat, and two stand for each of the hour after a skipped one.
      */
     public Optional<Object> atChangeOfClocks(@Nullable Object given) {
+        return withOffset(given).filter(value -> value instanceof Instant instant && isAtChange(instant));
+    }
+
+    /** Returns an Instant or an OffsetTime if the class of a value makes it a {@code timestamptz} or {@code timetz}. */
+    public Optional<Object> withOffset(@Nullable Object given) {
         if (given instanceof TimeByColumn both) {
-            return atChangeOfClocks(both.declared());
+            return withOffset(both.declared());
+        } else if (given instanceof OffsetTime) {
+            return read(given).map(value -> time(value, TimeKind.INSTANT));
         }
         return Optional.ofNullable(given)
                 .filter(TimeParameters::isInstant)
                 .flatMap(this::read)
-                .map(value -> timestamp(value, TimeKind.INSTANT))
-                .filter(value -> value instanceof Instant instant && isAtChange(instant));
+                .map(value -> timestamp(value, TimeKind.INSTANT));
     }
 
     private boolean isAtChange(Instant instant) {

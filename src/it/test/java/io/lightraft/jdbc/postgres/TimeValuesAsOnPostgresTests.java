@@ -157,8 +157,7 @@ class TimeValuesAsOnPostgresTests {
             String what = type + ", " + value.name;
             if (!same(what, instant, on -> firstColumn(on, insert, value.setter, result -> result.getString(1)))) {
                 onBoth("DELETE FROM t WHERE id = " + id);
-            } else if (type.equals("timetz")
-                    || !value.name.equals("OffsetTime")) { // beside a time, it loses its offset
+            } else {
                 String condition = oneOf(random, type.startsWith("timestamp") ? CONDITIONS : CONDITIONS.subList(0, 5));
                 String query = "SELECT id FROM " + oneOf(random, List.of("t", "t", "v")) + " WHERE "
                         + condition.formatted(value.sql) + " ORDER BY id";

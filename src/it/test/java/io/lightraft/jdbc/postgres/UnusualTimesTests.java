@@ -13,6 +13,7 @@ import java.sql.Statement;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.time.OffsetTime;
 import java.util.Calendar;
 import java.util.StringJoiner;
 import java.util.TimeZone;
@@ -75,6 +76,25 @@ class UnusualTimesTests {
                         "EXPLAIN QUERY PLAN SELECT id FROM t WHERE local > ?",
                         OffsetDateTime.parse("2026-03-29T01:20Z")))
                 .contains("SEARCH t USING INDEX");
+    }
+
+    @Test
+    void aParameterWithAnOffsetConvertsTheColumnBesideIt() throws SQLException {
+        run("INSERT INTO t(id, local, hour) VALUES (1, '2026-01-01 00:00', '00:30')");
+        OffsetDateTime summer = OffsetDateTime.parse("2026-07-01T00:00+02:00");
+
+        assertThat(rows("SELECT coalesce(?, local) FROM t", summer)).isEqualTo("2026-07-01 00:00:00+02");
+        assertThat(rows("SELECT extract(hour FROM ? - local) FROM t", summer)).isEqualTo("23");
+        assertThat(rows("SELECT hour > ? FROM t", OffsetTime.parse("05:00+09:00")))
+                .isEqualTo("t");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SELECT coalesce(local, ?) FROM t", "SELECT local FROM t WHERE id = 0 UNION ALL SELECT ?"})
+    void aTimestampAmongWallTimesIsReadBackAsOne(String query) throws SQLException {
+        run("INSERT INTO t(id) VALUES (1)");
+
+        assertThat(rows(query, Timestamp.valueOf("2026-07-01 10:00:00"))).isEqualTo("2026-07-01 10:00:00");
     }
 
     @Test
