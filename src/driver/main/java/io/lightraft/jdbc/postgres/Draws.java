@@ -22,12 +22,20 @@ public record Draws(int ownParameters, List<Draw> draws, OptionalInt count) {
     /** Those of each draw: its value, and the step from one row to the next. */
     static final int PARAMETERS = 2;
 
-    /** @param arguments the query that selects those after the sequence's name */
+    /**
+     * One call.
+     *
+     * @param arguments the query that selects those after the sequence's name
+     */
     public record Draw(String function, String sequence, boolean isForEachRow, OptionalInt arguments) {}
 
     /** Runs the queries that belong to a statement. */
     public interface Queries {
-        /** @param drawn the values of the added parameters, with 0 for those that are still to be drawn */
+        /**
+         * Runs the query with this index.
+         *
+         * @param drawn the values of the added parameters, with 0 for those that are still to be drawn
+         */
         @Nullable
         Object[] firstRow(int query, List<Long> drawn) throws SQLException;
     }
