@@ -1,7 +1,6 @@
 package io.lightraft.cluster.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.lightraft.LongRunning;
 import io.lightraft.cluster.fixture.HttpSql;
@@ -96,12 +95,6 @@ class SchemaChangesIT {
     @ParameterizedTest
     @ValueSource(strings = {"update", "migrations"})
     void mikroOrm(String way) throws Exception {
-        if (way.equals("migrations")) {
-            packages.run(Map.of(), "node", "--version");
-            assumeThat(Integer.parseInt(packages.output().replaceAll("(?s)v(\\d+).*", "$1")))
-                    .as("the version of Node.js, of which MikroORM's migrations need 22")
-                    .isGreaterThanOrEqualTo(22);
-        }
         packages.run(Map.of(), "node", "mikro-orm.mjs", url(), way);
     }
 }
