@@ -239,8 +239,9 @@ final class DataStatement implements DialectRules, Expressions.Context {
     /** A node's operands have no SQL of their own once it is replaced, so what changes them comes first. */
     @Override
     public void write(Syntax node) throws SQLException {
-        if (node instanceof Syntax.Insert) {
+        if (node instanceof Syntax.Insert insert) {
             sequenceCalls.finish();
+            RepeatedKeys.guardQuery(insert, writes, binding, out);
         }
         expressions.jsonTexts.convertWithin(node);
         errors.guard(node);

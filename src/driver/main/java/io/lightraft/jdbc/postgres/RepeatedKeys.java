@@ -6,21 +6,25 @@ import io.lightraft.jdbc.syntax.Expression.Literal;
 import io.lightraft.jdbc.syntax.Expression.Parameter;
 import io.lightraft.jdbc.syntax.Expression.Reference;
 import io.lightraft.jdbc.syntax.Expression.Row;
+import io.lightraft.jdbc.syntax.Rewriter;
 import io.lightraft.jdbc.syntax.Syntax;
 import io.lightraft.jdbc.syntax.Syntax.Upsert;
+import io.lightraft.jdbc.text.LockingClause;
+import io.lightraft.jdbc.text.TableColumn;
 import io.lightraft.jdbc.text.Writes;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The keys that the rows of an upsert's VALUES have, as far as they are constants. PostgreSQL refuses to change a row
- * twice, where SQLite lets the last value win.
+ * twice, where SQLite lets the last value win. The rows of a query are known only on the node; see {@link #guardQuery}.
  *
  * @param rows a parameter or literal for each column of the key
  */
@@ -28,28 +32,77 @@ record RepeatedKeys(List<List<Expression>> rows) {
 
     static final RepeatedKeys NONE = new RepeatedKeys(List.of());
 
+    private static final String STATE = "21000";
+    private static final String MESSAGE =
+            "ON CONFLICT DO UPDATE cannot affect a row a second time. Insert each key only once.";
+
+    /** Returns the clause that changes a row for each repeated key. */
+    private static Optional<Upsert> upsertOf(Syntax.Insert insert) {
+        return insert.upserts().stream()
+                .findFirst()
+                .filter(upsert -> insert.upserts().size() == 1
+                        && !upsert.assignments().isEmpty()
+                        && upsert.where().isEmpty()
+                        && !upsert.target().isEmpty());
+    }
+
+    /** Makes an upsert fail if its query gives a key twice. Call it when that query has been printed. */
+    static void guardQuery(Syntax.Insert insert, Writes writes, Binding binding, Rewriter out) throws SQLException {
+        Upsert upsert = upsertOf(insert).orElse(null);
+        Writes.StoredQuery stored = writes.queries.stream()
+                .filter(query -> insert.rows()
+                        .map(Syntax::span)
+                        .equals(Optional.of(query.query().span())))
+                .findFirst()
+                .orElse(null);
+        if (upsert == null || stored == null) {
+            return;
+        }
+        List<String> columns = new ArrayList<>();
+        List<String> key = new ArrayList<>();
+        for (TableColumn column : stored.columns()) {
+            columns.add("c" + (columns.size() + 1));
+            if (isInTarget(upsert, column.name())) {
+                key.add(columns.getLast());
+            }
+        }
+        String written = binding.tree().source(stored.query());
+        // A query that locks its rows must keep its form, by which the node knows them.
+        if (key.size() == upsert.target().size()
+                && binding.names().columns(stored.query()).size() == columns.size()
+                && LockingClause.removeFrom(written).equals(written)) {
+            out.wrap(
+                    stored.query(),
+                    "WITH upserted_(" + String.join(", ", columns) + ") AS MATERIALIZED (",
+                    (") SELECT * FROM upserted_ WHERE iif(EXISTS (SELECT 1 FROM upserted_ WHERE %s NOT NULL"
+                                    + " GROUP BY %s HAVING count(*) > 1), %s, 1)")
+                            .formatted(
+                                    String.join(" NOT NULL AND ", key),
+                                    String.join(", ", key),
+                                    Failures.raise(STATE, MESSAGE)));
+        }
+    }
+
+    private static boolean isInTarget(Upsert upsert, String column) {
+        return upsert.target().stream()
+                .anyMatch(term -> term instanceof Reference name && name.name().is(column));
+    }
+
     static RepeatedKeys of(Syntax statement, Writes writes) {
         if (!(statement instanceof Syntax.Insert insert)
-                || insert.upserts().size() != 1
+                || upsertOf(insert).isEmpty()
                 || !(insert.rows().map(query -> query.arms().get(0)).orElse(insert) instanceof Syntax.Values values)
                 || values.rows().size() < 2) {
             return NONE;
         }
         Upsert upsert = insert.upserts().get(0);
-        if (upsert.assignments().isEmpty()
-                || upsert.where().isPresent()
-                || upsert.target().isEmpty()) {
-            return NONE;
-        }
         IdentityHashMap<Expression, String> columns = new IdentityHashMap<>();
         writes.values.forEach(
                 stored -> columns.put(stored.value(), stored.column().name()));
         List<List<Expression>> rows = new ArrayList<>();
         for (Row row : values.rows()) {
             List<Expression> key = row.items().stream()
-                    .filter(value -> upsert.target().stream()
-                            .anyMatch(term -> term instanceof Reference name
-                                    && name.name().is(columns.getOrDefault(value, ""))))
+                    .filter(value -> isInTarget(upsert, columns.getOrDefault(value, "")))
                     .map(value -> value instanceof Cast cast ? cast.value() : value)
                     .filter(value -> value instanceof Parameter
                             || (value instanceof Literal
@@ -80,9 +133,7 @@ record RepeatedKeys(List<List<Expression>> rows) {
                 }
             }
             if (key.size() == row.size() && !seen.add(key)) {
-                throw new SQLException(
-                        "ON CONFLICT DO UPDATE cannot affect a row a second time. Give each key only once in VALUES.",
-                        "21000");
+                throw new SQLException(MESSAGE, STATE);
             }
         }
     }
