@@ -329,6 +329,7 @@ final class DataStatement implements DialectRules, Expressions.Context {
     /** Call it when the statement has been printed. */
     ParameterUses parameterUses() {
         parameters.exact.addAll(types.exactParameters);
+        parameters.complete();
         return parameters;
     }
 

@@ -62,6 +62,16 @@ final class ParameterUses {
     /** The types of which their values must be. */
     final Map<Integer, DataType> expected = new HashMap<>();
 
+    /** Whether the SQL, or what is sent, may depend on the values. In most statements nothing does. */
+    private boolean dependsOnValues = true;
+
+    /** Call it when the pass has ended. */
+    void complete() {
+        dependsOnValues = !cast.isEmpty()
+                || !Stream.of(typed, divided, exact, json, text, written, besideWallTimes, castOutside, withOffset)
+                        .allMatch(Set::isEmpty);
+    }
+
     void check(IntFunction<@Nullable Object> values) throws SQLException {
         for (Map.Entry<Integer, DataType> use : expected.entrySet()) {
             Literals.requireOfParameter(values.apply(use.getKey()), use.getValue());
@@ -70,6 +80,9 @@ final class ParameterUses {
 
     /** @param known the types without which the statement was refused */
     Reading read(IntFunction<@Nullable Object> values, ParameterTypes known, DateTimes dateTimes) throws SQLException {
+        if (!dependsOnValues && known.types().isEmpty()) {
+            return new Reading(known, Map.of());
+        }
         Map<Integer, Object> castValues = new HashMap<>();
         for (Map.Entry<Integer, DataType> use : cast.entrySet()) {
             ParameterCasts.sentValue(values.apply(use.getKey()), use.getValue(), dateTimes)
