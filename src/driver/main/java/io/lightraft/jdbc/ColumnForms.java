@@ -266,9 +266,9 @@ final class ColumnForms {
         Object converted = target.convert(keepsFloatDigits ? String.valueOf(given) : value, dateTimes, catalog);
         boolean isDecimalText = argument.kind() == Kind.DECIMAL && converted instanceof String;
         if (isDecimalText
-                && target.use() == ValueUse.COMPARED
-                && target.column().type().isDecimal()) {
-            // As a number it needs no cast, which spares the text another rewriting.
+                && target.column().type().isNumber()
+                && target.spared().filter(converted::equals).isEmpty()) {
+            // On its way to the column, as in greatest(price, ?), a text would be above all numbers.
             Optional<Argument> number = asNumber(given, converted);
             if (number.isPresent()) {
                 return number.get();

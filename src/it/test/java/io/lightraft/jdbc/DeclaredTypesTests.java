@@ -507,6 +507,16 @@ class DeclaredTypesTests extends StatementFixture {
     }
 
     @Test
+    void aDecimalIsANumberOnItsWayToAColumn() throws SQLException {
+        create("DECIMAL(9, 2) DEFAULT 119");
+
+        run("UPDATE t SET v = coalesce(nullif(?, 0), v)", BigDecimal.ZERO);
+        run("UPDATE t SET v = max(v, s.w) FROM (SELECT ? AS w) s", BigDecimal.TEN);
+
+        assertThat(query("SELECT CAST(v AS INTEGER) FROM t")).isEqualTo("119");
+    }
+
+    @Test
     void aLongListFindsAllSpellingsByItsIndex() throws SQLException {
         create("TIMESTAMP DEFAULT '2026-03-01 00:00:00'");
         statement.execute("CREATE INDEX times ON t(v); INSERT INTO t VALUES (2, '2026-03-01'), (3, '2026-03-02')");

@@ -174,7 +174,9 @@ final class ValueSources {
             Optional<Expression> other =
                     terms.expression(call.arguments().get(call.arguments().size() - 1));
             if (other.orElse(null) instanceof Literal text) {
-                sources.forEach(source -> dropped.put(source, text.value()));
+                if (text.kind() == Literal.Kind.TEXT) {
+                    sources.forEach(source -> dropped.put(source, text.value()));
+                }
             } else if (other.filter(ValueSources::isConstant).isEmpty()) {
                 comparedToo.addAll(sources);
             }

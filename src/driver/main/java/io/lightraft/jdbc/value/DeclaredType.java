@@ -207,6 +207,14 @@ public record DeclaredType(String name, int precision, int scale) {
     }
 
     /** Whether it is a decimal with a fixed number of places. {@code DECIMAL(10)} has none, and {@code DECIMAL} any. */
+    public boolean isNumber() {
+        return switch (jdbcType(null)) {
+            case Types.TINYINT, Types.SMALLINT, Types.INTEGER, Types.BIGINT, Types.REAL, Types.FLOAT, Types.DOUBLE ->
+                true;
+            default -> isDecimal();
+        };
+    }
+
     public boolean hasScale() {
         return isDecimal() && precision > 0 && scale <= MAX_ROUNDED_SCALE;
     }

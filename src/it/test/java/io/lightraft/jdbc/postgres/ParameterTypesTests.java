@@ -19,7 +19,6 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,7 +39,8 @@ class ParameterTypesTests {
         for (Connection each : List.of(postgres, lightraft)) {
             try (Statement statement = each.createStatement()) {
                 statement.execute("SET TIME ZONE 'Europe/Berlin'");
-                statement.execute("CREATE TABLE sale(n int, cents bigint, at timestamptz, local timestamp)");
+                statement.execute("CREATE TABLE sale(n int, cents bigint, at timestamptz, local timestamp,"
+                        + " price numeric(9, 2) DEFAULT 119, total numeric DEFAULT 119, weight float8 DEFAULT 119)");
                 statement.execute("INSERT INTO sale(n, cents) VALUES (100, 1999)");
             }
         }
@@ -145,9 +145,29 @@ class ParameterTypesTests {
         assertThat(answer(lightraft, sql, value)).isEqualTo(answer(postgres, sql, value));
     }
 
-    @Test
-    void aSelectedBooleanIsOne() throws SQLException {
-        assertThat(answer(lightraft, "SELECT ?", true)).isEqualTo(answer(postgres, "SELECT ?", true));
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "coalesce(nullif(?, 0), #)",
+                "greatest(#, ?)",
+                "(SELECT greatest(x, #) FROM (VALUES (?), (?)) given(x) LIMIT 1)",
+                "(SELECT max(x) FROM (SELECT ? AS x UNION SELECT #) given)"
+            })
+    void aDecimalIsANumberOnItsWayToAColumn(String expression) throws SQLException {
+        for (String column : List.of("price", "total", "weight", "cents")) {
+            String sql = "UPDATE sale SET # = %s RETURNING #::int"
+                    .formatted(expression)
+                    .replace("#", column);
+            BigDecimal value = new BigDecimal("0.00");
+
+            assertThat(answer(lightraft, sql, value)).as(sql).isEqualTo(answer(postgres, sql, value));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SELECT ?", "SELECT '{\"paid\": true}'::jsonb ->> 'paid' = ?::text"})
+    void aBooleanIsNoNumber(String sql) throws SQLException {
+        assertThat(answer(lightraft, sql, true)).isEqualTo(answer(postgres, sql, true));
     }
 
     /** Gives all parameters the same value. */
