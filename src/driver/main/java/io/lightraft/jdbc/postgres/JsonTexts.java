@@ -228,7 +228,9 @@ final class JsonTexts {
                     ? cast.value().bare()
                     : other.bare();
             if (text instanceof Parameter parameter) {
-                meetsText |= expressions.context.spellsNoString(parameter);
+                boolean isCastValue = other.bare() instanceof Cast
+                        && !expressions.types.of(parameter).is(Kind.UNKNOWN);
+                meetsText |= expressions.context.spellsNoString(parameter) || isCastValue;
             } else if (text instanceof Literal literal && literal.kind() == Literal.Kind.TEXT) {
                 meetsText |= spellsNoString(literal.value());
             } else if (expressions.types.of(other).is(Kind.TEXT)) {
