@@ -153,14 +153,14 @@ final class ColumnForms {
         }
         List<Argument> own = replaced(given, translated.castValues()).subList(0, count);
         TypedSql statement = translated.statement();
-        List<Long> drawn = compatibility.orElseThrow().draw(translated.draws(), session, (index, soFar) -> {
+        List<@Nullable Long> drawn = compatibility.orElseThrow().draw(translated.draws(), session, (index, soFar) -> {
             BoundStatement query = withValues(statement.before().get(index), followedBy(own, soFar), session);
             return session.run(query.sql(), query.values().toArray()).getFirst();
         });
         return withValues(statement, followedBy(own, drawn), session);
     }
 
-    private static List<Argument> followedBy(List<Argument> own, List<Long> drawn) {
+    private static List<Argument> followedBy(List<Argument> own, List<@Nullable Long> drawn) {
         return Stream.concat(own.stream(), drawn.stream().map(value -> new Argument(value, value, Kind.PLAIN)))
                 .toList();
     }

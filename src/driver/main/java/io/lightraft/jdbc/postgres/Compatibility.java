@@ -249,7 +249,7 @@ public final class Compatibility {
     }
 
     /** Runs a statement's calls of sequences, and returns the values of the parameters that stand for them. */
-    public List<Long> draw(Draws draws, Session session, Draws.Queries queries) throws SQLException {
+    public List<@Nullable Long> draw(Draws draws, Session session, Draws.Queries queries) throws SQLException {
         return draws.run(sequenceUse, session, queries);
     }
 

@@ -550,7 +550,29 @@ final class DataStatement implements DialectRules, Expressions.Context {
 
     @Override
     public String sequenceCall(Call call, String sequence) throws SQLException {
+        if (call.function().equals("CURRVAL") && drawsByDefault(sequence)) {
+            throw new Refusal(
+                    tree.source(call) + " beside the default that draws from it",
+                    "Call nextval first, and insert its value into both columns.");
+        }
         return sequenceCalls.replacement(call, sequence);
+    }
+
+    /** Whether the statement inserts rows for which the node draws from a sequence, after the driver has run its calls. */
+    private boolean drawsByDefault(String sequence) throws SQLException {
+        if (!(tree.root() instanceof Syntax.Insert insert)) {
+            return false;
+        }
+        List<TableColumn> given = new ArrayList<>();
+        writes.values.stream()
+                .filter(stored -> !stored.value().isLiteral(Literal.Kind.DEFAULT))
+                .forEach(stored -> given.add(stored.column()));
+        writes.queries.forEach(stored -> given.addAll(stored.columns()));
+        return binding.bases().table(insert.table().name().text()).stream()
+                .flatMap(table -> table.columns().stream())
+                .filter(column -> given.stream().noneMatch(other -> SqlNames.same(other.name(), column.name())))
+                .flatMap(column -> Sequences.of(column).stream())
+                .anyMatch(name -> SqlNames.same(name, sequence));
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.lightraft.jdbc.postgres;
 
-import io.lightraft.jdbc.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -37,12 +36,13 @@ public record Draws(int ownParameters, List<Draw> draws, OptionalInt count) {
          * @param drawn the values of the added parameters, with 0 for those that are still to be drawn
          */
         @Nullable
-        Object[] firstRow(int query, List<Long> drawn) throws SQLException;
+        Object[] firstRow(int query, List<@Nullable Long> drawn) throws SQLException;
     }
 
     /** Returns the values of the added parameters. */
-    List<Long> run(SequenceUse sequences, Compatibility.Session session, Queries queries) throws SQLException {
-        List<Long> drawn = new ArrayList<>(Collections.nCopies(PARAMETERS * draws.size(), 0L));
+    List<@Nullable Long> run(SequenceUse sequences, Compatibility.Session session, Queries queries)
+            throws SQLException {
+        List<@Nullable Long> drawn = new ArrayList<>(Collections.nCopies(PARAMETERS * draws.size(), 0L));
         if (count.isPresent()) {
             session.execute("SELECT 1 FOR UPDATE"); // the write lock keeps the rows as they are counted
             long rows = Long.parseLong(String.valueOf(queries.firstRow(count.getAsInt(), drawn)[0]));
@@ -51,19 +51,28 @@ public record Draws(int ownParameters, List<Draw> draws, OptionalInt count) {
         for (int i = 0; i < draws.size(); i++) {
             Draw draw = draws.get(i);
             if (!draw.isForEachRow) {
-                List<String> arguments = draw.arguments.isEmpty()
+                List<@Nullable Object> arguments = draw.arguments.isEmpty()
                         ? List.of()
-                        : Arrays.stream(queries.firstRow(draw.arguments.getAsInt(), drawn))
-                                .map(SqlNames::literal)
-                                .toList();
-                drawn.set(PARAMETERS * i, sequences.call(draw.function, draw.sequence, arguments, session));
+                        : Arrays.asList(queries.firstRow(draw.arguments.getAsInt(), drawn));
+                List<Object> given = new ArrayList<>();
+                for (Object argument : arguments) {
+                    if (argument != null) {
+                        given.add(argument);
+                    }
+                }
+                drawn.set(
+                        PARAMETERS * i,
+                        given.size() < arguments.size() // with a NULL, setval does nothing and gives NULL
+                                ? null
+                                : Long.valueOf(sequences.call(draw.function, draw.sequence, given, session)));
             }
         }
         return drawn;
     }
 
     /** Takes one run of values from each sequence. Its calls take turns within a row. */
-    private void drawForRows(long rows, SequenceUse sequences, Compatibility.Session session, List<Long> drawn)
+    private void drawForRows(
+            long rows, SequenceUse sequences, Compatibility.Session session, List<@Nullable Long> drawn)
             throws SQLException {
         Map<String, List<Integer>> bySequence = new TreeMap<>();
         for (int i = 0; i < draws.size(); i++) {

@@ -38,6 +38,6 @@ final class SequenceFunctions {
         } else if (inner instanceof Reference quoted) { // H2 has it too
             return quoted.name().text();
         }
-        throw expressions.refusal(name, "Give the name of the sequence as a text.");
+        throw expressions.refusal(name, "Write the sequence's name into the SQL, as in nextval('name').");
     }
 }

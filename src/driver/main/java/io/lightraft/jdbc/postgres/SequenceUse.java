@@ -58,7 +58,7 @@ final class SequenceUse {
     }
 
     /** Runs one of the three functions, and returns its result. */
-    long call(String function, String name, List<String> arguments, Compatibility.Session session) throws SQLException {
+    long call(String function, String name, List<Object> arguments, Compatibility.Session session) throws SQLException {
         Schema schema = new Schema(session);
         Sequences sequences = new Sequences(schema);
         List<Use> uses = sequences.uses(name);
@@ -68,14 +68,15 @@ final class SequenceUse {
             default -> OptionalLong.empty();
         };
         isLastCallUncommitted = withoutLock.isEmpty();
+        boolean isCalled = arguments.size() < 2 || Casts.isTrue(arguments.get(1).toString());
         long value;
         if (withoutLock.isPresent()) {
             value = withoutLock.getAsLong();
         } else {
-            value = sequences.call(function, name, arguments);
+            value = sequences.call(function, name, arguments.stream().findFirst(), isCalled);
             updated(name, session);
         }
-        if (!function.equals("CURRVAL")) {
+        if (!function.equals("CURRVAL") && isCalled) {
             lastCalls.put(SqlNames.upper(name), new Event(events.incrementAndGet(), OptionalLong.of(value)));
         }
         return value;

@@ -177,19 +177,18 @@ final class Sequences {
     }
 
     /** Runs {@code nextval}, {@code currval} or {@code setval} in the transaction, which then holds the sequence's lock. */
-    long call(String function, String name, List<String> arguments) throws SQLException {
+    long call(String function, String name, Optional<Object> value, boolean isCalled) throws SQLException {
         require(name);
         catchUp(name);
         if (function.equals("NEXTVAL")) {
             return draw(name, 1);
         } else if (function.equals("CURRVAL")) {
             return read(name, "next_val - increment_by");
-        } else if (arguments.isEmpty()) {
+        } else if (value.isEmpty()) {
             throw Schema.invalid("setval needs the value for " + name + ".");
         }
-        String isCalled = arguments.size() > 1 ? arguments.get(1) : "TRUE";
-        String step = "iif(lower((" + isCalled + ")) IN ('1', 't', 'true', 'y', 'yes', 'on'), increment_by, 0)";
-        set(name, "next_val = coalesce((" + arguments.get(0) + ") + " + step + ", next_val)");
+        String step = isCalled ? "increment_by" : "0";
+        set(name, "next_val = (" + SqlNames.literal(value.get()) + ") + " + step);
         return read(name, "next_val - " + step);
     }
 

@@ -33,6 +33,7 @@ class RefusalsTests {
         db.execute("""
                 CREATE TABLE t(id int PRIMARY KEY, name text, tags int[], doc json, twice int GENERATED ALWAYS AS (id * 2) STORED);
                 CREATE TABLE child(id int PRIMARY KEY, t int REFERENCES t ON DELETE CASCADE ON UPDATE SET NULL);
+                CREATE TABLE tree(id serial PRIMARY KEY, root int);
                 CREATE TABLE grandchild(child int REFERENCES child ON DELETE CASCADE);
                 INSERT INTO t(id, name) VALUES (1, 'a');
                 CREATE VIEW v AS SELECT * FROM t""");
@@ -78,6 +79,7 @@ class RefusalsTests {
             UPDATE t SET id = 2 RETURNING (SELECT count(t) FROM child) => Read those rows first
             INSERT INTO t(id) VALUES (1), (2) ON CONFLICT (id) DO UPDATE SET name = (SELECT max(name) FROM t) => use excluded
             SELECT nextval('s'), generate_series(1, 3) => Only an INSERT … SELECT can select it
+            INSERT INTO tree(root) VALUES (currval('tree_id_seq')) => Call nextval first
             SELECT (id, name) IS NULL FROM t => Use its values one by one
             """)
     void theErrorSaysWhatToWrite(String sql, String advice) {
