@@ -63,10 +63,26 @@ class LockByKeyTests {
         UnaryOperator<String> hideKey = sql -> sql.startsWith("SELECT") ? sql.replace("WHERE ", "WHERE 0 + ") : sql;
         for (long seed : Seeds.upTo(10)) {
             RandomSchedule schedule = new RandomSchedule(directory, seed);
+            List<String> onWriter = schedule.play(hideKey, client -> client.ask("COMMIT"));
+            // Only the writer puts a transaction's rows back, and so may find its conflict before the COMMIT does.
+            String[] alike = onWriter.stream()
+                    .takeWhile(line -> !line.matches("SELECT .*: failed SQLITE_BUSY_SNAPSHOT.*"))
+                    .toArray(String[]::new);
             assertThat(schedule.play(sql -> sql, client -> client.ask("COMMIT")))
                     .as("seed %d", seed)
-                    .isEqualTo(schedule.play(hideKey, client -> client.ask("COMMIT")));
+                    .startsWith(alike);
         }
+    }
+
+    @Test
+    void aConflictOfAnEarlierWriteStillFailsTheCommit() {
+        leader.create("CREATE TABLE vote(code)");
+        Client client = leader.client(BEGIN, "INSERT INTO vote VALUES(1)");
+        leader.client().run("INSERT INTO vote VALUES(2)");
+
+        assertThat(client.rows(LOCK)).isEqualTo("0");
+        assertThat(client.ask("COMMIT")).contains("conflict with another write");
+        assertThat(leader.client().rows("SELECT code FROM vote")).isEqualTo("2");
     }
 
     @Tag("thorough")
