@@ -346,10 +346,12 @@ class OperatorSessionTests {
             }
             cluster.stop((leader + 1) % 3);
             cluster.stop((leader + 2) % 3);
-            LocalCluster.soon().until(() -> cluster.http(leader).get("/readyz").status() != 200);
+            LocalCluster.soon()
+                    .until(() ->
+                            !cluster.http(leader).raft().get("role").asString().equals("LEADER"));
 
             try (NcClient nc = cluster.nc(leader)) {
-                assertThat(nc.ask("DELETE FROM t")).contains("no quorum", ".continue");
+                assertThat(nc.ask("DELETE FROM t")).contains("SQLState 08001", ".continue");
                 nc.ask(".consistency none");
                 assertThat(nc.ask("SELECT price FROM t")).contains("1.50");
             }
