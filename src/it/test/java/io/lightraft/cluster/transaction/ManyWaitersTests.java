@@ -22,10 +22,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** However many clients wait for a row, its holder can commit. */
 @Tag("thorough")
 @Timeout(180)
+@Isolated("its thousand threads miss their deadlines beside tests that start other JVMs")
 class ManyWaitersTests {
 
     private static final String INCREMENT = "UPDATE t SET n = n + 1 WHERE id = 1";
