@@ -152,7 +152,8 @@ final class Intervals {
             }
             result = require(isFirst ? left : right, operation)
                     .times(divides ? factor.fragment().in("1.0 / $1") : factor.fragment());
-            result = divides || mayBeFraction(isFirst ? right : left) ? result.withFineFactor(true) : result;
+            boolean isFine = divides || mayBeFraction(isFirst ? right : left);
+            result = isFine ? result.withFineFactor(true) : result;
         }
         waiting.put(operation, result);
     }
