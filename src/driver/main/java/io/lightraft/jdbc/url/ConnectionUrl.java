@@ -44,6 +44,7 @@ public final class ConnectionUrl {
 
     private final String text;
     private final Map<Property, String> values = new EnumMap<>(Property.class);
+    private final CompatibilityMode compatibility;
     private final ClusterAddress cluster;
     private final ZoneId zone;
 
@@ -70,8 +71,9 @@ public final class ConnectionUrl {
             readQuery(text.substring(query + 1));
         }
         readProperties(info);
+        compatibility = CompatibilityMode.of(get(Property.COMPATIBILITY));
         for (Map.Entry<Property, String> value : values.entrySet()) {
-            value.setValue(value.getKey().normalize(value.getValue(), compatibility()));
+            value.setValue(value.getKey().normalize(value.getValue(), compatibility));
         }
         if (isPostgresql()) {
             implyPostgresql();
@@ -280,11 +282,11 @@ public final class ConnectionUrl {
     }
 
     public CompatibilityMode compatibility() {
-        return CompatibilityMode.of(get(Property.COMPATIBILITY));
+        return compatibility;
     }
 
     public boolean isPostgresql() {
-        return compatibility().isPostgresql();
+        return compatibility.isPostgresql();
     }
 
     public boolean isReadCommitted() {
