@@ -332,7 +332,7 @@ final class SessionTransactions {
     private TransactionReply ask(RequestContext call, ClientTransaction transaction, Step step) {
         ParsedStatement first = step.statements().get(0);
         if (drops.ignoresForeignKeys(call.session(), first)) {
-            for (Statement preparation : TableDrops.IN_TRANSACTION) {
+            for (Statement preparation : TableDrops.preparations(transaction.locksRows())) {
                 TransactionReply reply = transaction.run(List.of(preparation), true, call.deadline(), call.work());
                 if (reply.status() != Status.OPEN || reply.results().get(0) instanceof Failed) {
                     return reply;

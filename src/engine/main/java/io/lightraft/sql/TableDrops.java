@@ -27,9 +27,6 @@ final class TableDrops {
 
     private static final Statement FOREIGN_KEYS_OFF = Statement.of("PRAGMA foreign_keys = 0");
 
-    /** What a transaction runs before such a DROP. Without the lock, the PRAGMA would take a snapshot too early. */
-    static final List<Statement> IN_TRANSACTION = List.of(Statement.of("BEGIN IMMEDIATE"), FOREIGN_KEYS_OFF);
-
     private final Supplier<Settings> ofCluster;
 
     /** @param ofCluster supplies the settings that sessions begin with */
@@ -65,6 +62,14 @@ final class TableDrops {
     /** Whether a statement is a DROP TABLE that must ignore foreign keys. It is sent alone if possible. */
     boolean ignoresForeignKeys(Session session, ParsedStatement statement) {
         return statement.dropsTable() && session.hasForeignKeysByDefault(ofCluster.get());
+    }
+
+    /**
+     * Returns what a transaction runs before such a DROP. A serializable one first takes the write lock, or the PRAGMA
+     * would take its snapshot too early. One that locks rows must not ask for it, because it would then never lend it.
+     */
+    static List<Statement> preparations(boolean locksRows) {
+        return locksRows ? List.of(FOREIGN_KEYS_OFF) : List.of(Statement.of("BEGIN IMMEDIATE"), FOREIGN_KEYS_OFF);
     }
 
     OutgoingStatements toLog(Session session, List<ParsedStatement> parsed) {
