@@ -146,13 +146,20 @@ class ExpressionsAsOnPostgresTests {
                     Generated statement = statements.nextDamaged();
                     Reader reader = asFirstTyped();
                     Answer expected = answer(postgres, statement, reader);
-                    if (answer(lightraft, statement, reader) instanceof Rows actual && !actual.equals(expected)) {
+                    if (answer(lightraft, statement, reader) instanceof Rows actual
+                            && !actual.equals(expected)
+                            && !dependsOnEvaluationOrder(expected)) {
                         wrong.add("%n-Dseeds=%d: %s: %s".formatted(seed, statement, expected));
                     }
                 }
             }
         }
         assertThat(wrong).isEmpty();
+    }
+
+    /** SQLite skips a subquery that can't change the answer, such as one that is compared with NULL. */
+    private static boolean dependsOnEvaluationOrder(Answer answer) {
+        return answer instanceof Failure failure && failure.state().equals("21000");
     }
 
     /** A result with 15 digits may be refused too, because a product of its operands could have had more. */
