@@ -108,7 +108,7 @@ public final class TestNode {
 
     /** The storage worker does its oldest piece of work. */
     boolean store(List<Message> sent) {
-        if (storageStalled || appendQueue.isEmpty()) {
+        if (storageStalled || appendQueue.isEmpty() || snapshotWaitsForApplying()) {
             return false;
         }
         Message.StorageAppend work = appendQueue.remove();
@@ -119,6 +119,11 @@ public final class TestNode {
         storage.append(work.entries());
         respond(work.responses(), sent);
         return true;
+    }
+
+    /** As in a real node, the state is replaced only after the entries that were handed out before. */
+    private boolean snapshotWaitsForApplying() {
+        return !appendQueue.element().snapshot().isEmpty() && !applyQueue.isEmpty();
     }
 
     private void install(Snapshot snapshot) {
