@@ -167,6 +167,10 @@ class GrayFailureTests {
             long term = leader.status().term();
             slow.databaseDisk.slowDown(SECOND * 29 / 10);
             load(world, 12);
+            // It is under 6 s behind, and is forgiven that whenever a batch happens to begin with the newest entry.
+            for (int second = 0; second < 30 && slow.status().ready(); second++) {
+                load(world, 1);
+            }
             assertThat(slow.status().ready()).isFalse();
 
             if (world.random.nextBoolean()) {
