@@ -136,6 +136,11 @@ final class SimulationInvariants {
         return outcomes.containsKey(index);
     }
 
+    /** Like {@link #wasApplied}, unless the members have left the entry out. */
+    boolean hasRun(long index) {
+        return wasApplied(index) && !outcomes.get(index).result().equals(SimulationState.LEFT_OUT);
+    }
+
     /** State machine safety. Also, each proposal is applied at most once, in order, with one result everywhere. */
     void applied(long node, long before, CommittedEntry entry, String result) {
         check(entry.index() == before + 1, "entries are applied out of order", node, before, entry.index());

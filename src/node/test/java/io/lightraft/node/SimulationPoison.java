@@ -69,7 +69,7 @@ final class SimulationPoison {
     /**
      * Does the command's harm, if it has any. Call this before the command has any effect.
      *
-     * @param isAlone whether the node is no member, and nobody has applied the entry. Such a node is never spared: it
+     * @param isAlone whether the node is no member, and nobody has run the entry. Such a node is never spared: it
      *     would differ from members that skip the entry, and the simulation has no comparison of hashes to repair that.
      *     {@code ProposalFateTests} shows that it acknowledges nothing
      * @throws SimulationShelf.Death if the command crashes the node's process

@@ -227,7 +227,7 @@ final class SimulationState implements StateMachine<String>, StateFile {
                 if (!words[0].equals("T") && !words[0].equals("P")) {
                     try {
                         boolean isMember = applied.confState().members().contains(id);
-                        poison.apply(id, entry, !isMember && !invariants.wasApplied(entry.index()));
+                        poison.apply(id, entry, !isMember && !invariants.hasRun(entry.index()));
                     } catch (FailedEntryException failed) {
                         if (results.isEmpty() || entry.index() % 2 == 0) {
                             throw failed;
