@@ -121,7 +121,7 @@ final class ColumnForms {
             return withValues(tables.derive(typing, query), given, query);
         }
         Compatibility.Translated translated = translate(sql, given, query);
-        return withValues(translated.statement(), replaced(given, translated.castValues()), query);
+        return withValues(translated, replaced(given, translated.castValues()), query);
     }
 
     private Compatibility.Translated translate(ParsedSql sql, List<Argument> given, TableKeys.Query query)
@@ -157,7 +157,7 @@ final class ColumnForms {
             BoundStatement query = withValues(statement.before().get(index), followedBy(own, soFar), session);
             return session.run(query.sql(), query.values().toArray()).getFirst();
         });
-        return withValues(statement, followedBy(own, drawn), session);
+        return withValues(translated, followedBy(own, drawn), session);
     }
 
     private static List<Argument> followedBy(List<Argument> own, List<@Nullable Long> drawn) {
@@ -172,6 +172,13 @@ final class ColumnForms {
             all.set(value.getKey() - 1, Argument.of(value.getValue(), dateTimes, null));
         }
         return all;
+    }
+
+    private BoundStatement withValues(Compatibility.Translated translated, List<Argument> given, TableKeys.Query query)
+            throws SQLException {
+        BoundStatement bound = withValues(translated.statement(), given, query);
+        translated.keys().refuse(translated.statement().parameters(), bound.values());
+        return bound;
     }
 
     private BoundStatement withValues(TypedSql typed, List<Argument> given, TableKeys.Query query) throws SQLException {

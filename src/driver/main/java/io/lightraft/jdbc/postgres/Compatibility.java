@@ -68,7 +68,7 @@ public final class Compatibility {
      *
      * @param castValues what is sent in the place of the program's values, by the parameter's number
      */
-    public record Translated(TypedSql statement, Map<Integer, Object> castValues, Draws draws) {}
+    public record Translated(TypedSql statement, Map<Integer, Object> castValues, Draws draws, RepeatedKeys keys) {}
 
     /** Tells the kinds of a statement's values, when some have been replaced by their {@link Translated#castValues}. */
     public interface Kinds {
@@ -228,14 +228,13 @@ public final class Compatibility {
             usual = cache.derive(rewriting(rows, needed, givenKinds), query);
         }
         usual.parameters.check(values);
-        usual.keys.refuse(values);
         ParameterUses.Reading reading = usual.parameters.read(values, needed, dateTimes());
         Map<Integer, Object> castValues = reading.castValues();
         Rewritten rewritten = reading.types().equals(ParameterTypes.NONE) && castValues.isEmpty()
                 ? usual
                 : cache.derive(rewriting(rows, reading.types(), kinds.with(castValues)), query);
         if (copy.isEmpty() && catalogs.isEmpty()) {
-            return new Translated(rewritten.sent, castValues, rewritten.draws);
+            return new Translated(rewritten.sent, castValues, rewritten.draws, rewritten.keys);
         }
         String translated = rewritten.statement.sql().text();
         String whole = copy.map(TemporaryCopy::head).orElse("")
@@ -245,7 +244,7 @@ public final class Compatibility {
             before.add(first.withText(catalogs.orElseThrow().around(first.sql().text(), query)));
         }
         TypedSql statement = rewritten.statement.withText(whole).assuming(rewritten.assumed);
-        return new Translated(statement.after(before), castValues, rewritten.draws);
+        return new Translated(statement.after(before), castValues, rewritten.draws, rewritten.keys);
     }
 
     /** Runs a statement's calls of sequences, and returns the values of the parameters that stand for them. */

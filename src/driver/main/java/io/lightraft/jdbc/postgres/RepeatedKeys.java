@@ -11,15 +11,19 @@ import io.lightraft.jdbc.syntax.Syntax;
 import io.lightraft.jdbc.syntax.Syntax.Upsert;
 import io.lightraft.jdbc.text.LockingClause;
 import io.lightraft.jdbc.text.TableColumn;
+import io.lightraft.jdbc.text.TypedSql;
 import io.lightraft.jdbc.text.Writes;
+import java.math.BigDecimal;
+import java.nio.ByteBuffer;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param rows a parameter or literal for each column of the key
  */
-record RepeatedKeys(List<List<Expression>> rows) {
+public record RepeatedKeys(List<List<Expression>> rows) {
 
     static final RepeatedKeys NONE = new RepeatedKeys(List.of());
 
@@ -116,25 +120,39 @@ record RepeatedKeys(List<List<Expression>> rows) {
         return new RepeatedKeys(rows);
     }
 
-    /** @param values gives the program's value for the number of a parameter */
-    void refuse(IntFunction<@Nullable Object> values) throws SQLException {
+    /** @param sent the values of the statement's parameters, which have the forms of their columns */
+    public void refuse(List<TypedSql.Parameter> parameters, List<@Nullable Object> sent) throws SQLException {
         if (rows.isEmpty()) {
             return;
         }
+        Map<Integer, @Nullable Object> values = new HashMap<>();
+        parameters.stream()
+                .filter(use -> use.sent() < sent.size())
+                .forEach(use -> values.putIfAbsent(use.given() + 1, sent.get(use.sent())));
         Set<List<Object>> seen = new HashSet<>();
         for (List<Expression> row : rows) {
             List<Object> key = new ArrayList<>();
             for (Expression part : row) {
-                Object value = part instanceof Parameter parameter
-                        ? values.apply(parameter.number())
-                        : ((Literal) part).value();
+                Object value =
+                        part instanceof Parameter parameter ? values.get(parameter.number()) : ((Literal) part).value();
                 if (value != null) {
-                    key.add(value instanceof Number ? value.toString() : value);
+                    key.add(comparable(value));
                 }
             }
             if (key.size() == row.size() && !seen.add(key)) {
                 throw new SQLException(MESSAGE, STATE);
             }
         }
+    }
+
+    /** A number becomes a text, as a literal's value is one. */
+    private static Object comparable(Object value) {
+        return switch (value) {
+            case byte[] bytes -> ByteBuffer.wrap(bytes);
+            case Double real
+            when Double.isFinite(real) ->
+                BigDecimal.valueOf(real).stripTrailingZeros().toPlainString();
+            default -> value.toString();
+        };
     }
 }
