@@ -15,9 +15,11 @@ import io.lightraft.jdbc.value.TimeKind;
 import io.lightraft.jdbc.value.TimeParameters;
 import io.lightraft.jdbc.value.TimeResults;
 import io.lightraft.jdbc.value.UuidForm;
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
+import java.util.HexFormat;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -198,7 +200,7 @@ final class Casts {
             return constant(text.get(), to);
         } else if (value.isNull() || (from.kind() == to.kind() && !to.is(Kind.DECIMAL))) {
             return Coercion.UNCHANGED;
-        } else if (value.isParameter() && to.is(Kind.TIME, Kind.TIMESTAMP, Kind.UUID, Kind.ARRAY)) {
+        } else if (value.isParameter() && (to.is(Kind.TIME, Kind.TIMESTAMP, Kind.UUID, Kind.ARRAY) || to.isBytea())) {
             return Coercion.UNCHANGED; // see castValue
         } else if (to.is(Kind.TEXT) && from.isInstant()) {
             return new Coercion.Computed(instant -> times.text(instant, Zone.Form.TEXT));
@@ -235,6 +237,7 @@ final class Casts {
                 to.equals(DataType.PATTERN)
                         ? Optional.of(RegularExpressions.translate(text))
                         : fitted(text, to).map(Object::toString);
+            case BYTES -> Optional.of(bytesOf(text));
             case TIME -> dateTimes.timeForm(text);
             case TIMESTAMP ->
                 dateTimes
@@ -469,6 +472,15 @@ final class Casts {
             return Optional.of("x'" + text.substring(2) + "'");
         }
         return matching(text, "[^\\\\]*").map(plain -> "CAST(" + quoted(plain) + " AS BLOB)");
+    }
+
+    private static byte[] bytesOf(String text) throws Refusal {
+        if (bytes(text).isEmpty()) {
+            throw new Refusal("A text with escapes as a bytea", "Pass a byte[], or \\x and two digits for each byte.");
+        }
+        return text.startsWith("\\x")
+                ? HexFormat.of().parseHex(text.substring(2))
+                : text.getBytes(StandardCharsets.UTF_8);
     }
 
     private static Optional<String> matching(String text, String pattern) {

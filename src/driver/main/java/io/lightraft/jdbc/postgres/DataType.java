@@ -387,6 +387,11 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
         };
     }
 
+    /** Other types of bytes, such as oid, may hold texts and numbers too. */
+    boolean isBytea() {
+        return is(Kind.BYTES) && limit().isPresent();
+    }
+
     boolean isNumber() {
         return is(Kind.INTEGER, Kind.DECIMAL, Kind.FLOAT);
     }

@@ -81,6 +81,8 @@ final class Types {
     }
 
     private static final Typed UNKNOWN = Typed.of(DataType.UNKNOWN);
+    private static final Pattern SQLITE_TEXT_OR_BLOB = Pattern.compile("(?i)CHAR|CLOB|TEXT|BLOB");
+
     private static final Pattern PLAIN_DECIMAL = Pattern.compile("[+-]?\\d*\\.(\\d{0,30})");
 
     private static final Set<String> EDITS_TEXT = Set.of("SUBSTR", "REPLACE", "RTRIM");
@@ -293,8 +295,18 @@ final class Types {
                 && (target.is(Kind.INTEGER, Kind.FLOAT, Kind.TEXT, Kind.BYTES) || target.equals(DataType.NUMERIC))
                 && !cast.value().isLiteral(Literal.Kind.TEXT)
                 && !(cast.value().bare() instanceof Parameter && ParameterCasts.isNumberOrBoolean(target))
-                && !(dialect == Dialect.POSTGRESQL && JsonTexts.isExtraction(cast.value()))
+                && !(dialect == Dialect.POSTGRESQL && isOnlyPostgresqls(cast, target))
                 && of(cast.value()).is(Kind.UNKNOWN);
+    }
+
+    /** SQLite makes a number of what is cast to a name that it doesn't know, such as bytea, and ignores sizes. */
+    private static boolean isOnlyPostgresqls(Cast cast, DataType target) {
+        boolean hasSize =
+                target.isSingle() || (target.is(Kind.TEXT) && target.size().precision() > 0);
+        return JsonTexts.isExtraction(cast.value())
+                || (target.is(Kind.TEXT, Kind.BYTES)
+                        && !SQLITE_TEXT_OR_BLOB.matcher(cast.type()).find())
+                || (hasSize && cast.value().bare() instanceof Parameter);
     }
 
     private DataType ofCast(Cast cast) throws SQLException {

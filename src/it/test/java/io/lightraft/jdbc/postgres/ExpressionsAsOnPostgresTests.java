@@ -228,6 +228,7 @@ class ExpressionsAsOnPostgresTests {
                 given("DELETE FROM a WHERE due > ?", 5),
                 given("DELETE FROM a WHERE n < ?", LocalDate.of(2026, 3, 1)),
                 given("SELECT CAST(? AS integer)", "A-7"),
+                given("SELECT CAST(? AS real)", "A-7"),
                 given("INSERT INTO a(id, n) VALUES (?, 1), (?, 2) ON CONFLICT (id) DO UPDATE SET n = 3", 9, 9));
     }
 

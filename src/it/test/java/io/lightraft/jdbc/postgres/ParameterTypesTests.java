@@ -21,6 +21,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A parameter that meets no column of its own type has the type of its value, as in PostgreSQL. */
@@ -127,6 +128,29 @@ class ParameterTypesTests {
                 LocalDate.parse("2026-07-01"))) {
             assertThat(answer(lightraft, sql, value)).as("with %s", value).isEqualTo(answer(postgres, sql, value));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            varchar(2) | abc
+            char(2)    | abc
+            char       | 12
+            xml        | <a/>
+            bytea      | ab
+            bytea      | \\x01ff
+            real       | 0.5""")
+    void aCastOfATextMeansTheSameInBothSpellings(String type, String value) throws SQLException {
+        for (String sql : List.of("SELECT CAST(? AS " + type + ")", "SELECT ?::" + type)) {
+            assertThat(answer(lightraft, sql, value)).as(sql).isEqualTo(answer(postgres, sql, value));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SELECT CAST(? AS bytea)", "SELECT ?::bytea", "SELECT CAST(? AS bytea) = ?"})
+    void bytesSurviveTheirCast(String sql) throws SQLException {
+        byte[] value = {1, -1};
+
+        assertThat(answer(lightraft, sql, value)).isEqualTo(answer(postgres, sql, value));
     }
 
     @ParameterizedTest
