@@ -31,6 +31,11 @@ final class Casts {
 
     private static final Pattern TRUE = Pattern.compile("(?i)\\s*(t|true|y|yes|on|1)\\s*");
     private static final Pattern FALSE = Pattern.compile("(?i)\\s*(f|false|n|no|off|0)\\s*");
+
+    /** The texts that sort among dates and times as PostgreSQL sorts their values. */
+    private static final Pattern SORTS_AS_DATE =
+            Pattern.compile("(\\d{4}(-[-\\d T:.]*)?|\\d\\d(:[\\d:.]*)?|-?infinity)?");
+
     private static final Pattern HEX_BYTES = Pattern.compile("\\\\x(\\p{XDigit}{2})*");
 
     private static final String INTEGER_TEXT = " *[+-]?\\d+ *";
@@ -424,6 +429,11 @@ final class Casts {
 
     static boolean isTruth(String text) {
         return isTrue(text) || FALSE.matcher(text).matches();
+    }
+
+    /** SQLite would compare 'today' or '03/01/2026' with a date letter by letter. That is right only for ISO 8601. */
+    boolean sortsAs(String text, DataType type) {
+        return SORTS_AS_DATE.matcher(text).matches() || spells(text, type);
     }
 
     /** Whether a text spells a date, time or timestamp. */

@@ -227,7 +227,7 @@ public final class Compatibility {
             }
             usual = cache.derive(rewriting(rows, needed, givenKinds), query);
         }
-        usual.parameters.check(values);
+        usual.parameters.check(values, dateTimes());
         ParameterUses.Reading reading = usual.parameters.read(values, needed, dateTimes());
         Map<Integer, Object> castValues = reading.castValues();
         Rewritten rewritten = reading.types().equals(ParameterTypes.NONE) && castValues.isEmpty()

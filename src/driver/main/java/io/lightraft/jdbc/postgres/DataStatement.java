@@ -171,7 +171,7 @@ final class DataStatement implements DialectRules, Expressions.Context {
             GroupingChecks.check(binding, node);
             if (node instanceof Cast cast
                     && cast.value().bare() instanceof Parameter parameter
-                    && types.of(cast).isNumber()) {
+                    && (types.of(cast).isNumber() || types.of(cast).isTemporal())) {
                 expects(parameter, types.of(cast));
             }
             if (node instanceof Cast cast

@@ -13,14 +13,9 @@ import io.lightraft.jdbc.value.UuidForm;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** Finds the casts that give one type to the values that are compared, or among which an expression chooses. */
 final class ImplicitCasts {
-
-    /** The texts that sort among dates and times as PostgreSQL sorts their values. */
-    private static final Pattern SORTS_AS_DATE =
-            Pattern.compile("(\\d{4}(-[-\\d T:.]*)?|\\d\\d(:[\\d:.]*)?|-?infinity)?");
 
     /** Makes midnight only a date. The {@code ||} changes nothing, but stored views have it. */
     static final Coercion BESIDE_DATES = new Coercion.Computed(
@@ -136,13 +131,11 @@ final class ImplicitCasts {
         return other.isPresent() ? types.of(other.get()) : DataType.UNKNOWN;
     }
 
-    /** SQLite would compare 'today' or '03/01/2026' with a date letter by letter. That is right only for ISO 8601. */
     private void requireIsoTexts(List<Expression> sides, DataType type) throws SQLException {
         for (Expression side : sides) {
             if (side.bare() instanceof Literal text
                     && text.kind() == Literal.Kind.TEXT
-                    && !SORTS_AS_DATE.matcher(text.value()).matches()
-                    && !casts.spells(text.value(), type)) {
+                    && !casts.sortsAs(text.value(), type)) {
                 throw expressions.refusal(side, "Write dates and times as in ISO 8601, or use now() or current_date.");
             }
         }

@@ -16,6 +16,7 @@ final class Invalid {
     static final String COLUMN_REFERENCE = "42P10";
     static final String GENERATED_ALWAYS = "428C9";
     static final String TEXT_REPRESENTATION = "22P02";
+    static final String DATETIME_FORMAT = "22007";
     static final String OUT_OF_RANGE = "22003";
 
     private Invalid() {}

@@ -73,13 +73,21 @@ final class Literals {
     }
 
     /** Checks the value of a parameter that is stored in, compared with or cast to a type. */
-    static void requireOfParameter(@Nullable Object value, DataType type) throws SQLException {
+    static void requireOfParameter(@Nullable Object value, DataType type, DateTimes dateTimes) throws SQLException {
         if (value == null) {
             return;
         }
         boolean isTime = DateTimes.isDateOrTime(value);
-        if (value instanceof String text) {
-            requireForColumn(text, type.is(Kind.INTEGER) ? DataType.BIGINT : type);
+        if (value instanceof String text && type.isTemporal()) {
+            if (!new Casts(dateTimes).sortsAs(text, type)) {
+                throw Invalid.value(
+                        Invalid.DATETIME_FORMAT,
+                        "Cannot cast " + SqlNames.literal(text) + " to " + type.name()
+                                + ". Pass a java.time value, or a text as in ISO 8601.");
+            }
+        } else if (value instanceof String text) {
+            boolean mayBeWider = type.is(Kind.INTEGER) && WHOLE.matcher(text).matches();
+            requireForColumn(text, mayBeWider ? DataType.BIGINT : type);
         } else if ((value instanceof Number && (type.isTemporal() || type.is(Kind.UUID)))
                 || (value instanceof Boolean && type.isTemporal())
                 || (isTime && (type.isNumber() || type.is(Kind.BOOLEAN, Kind.UUID)))) {

@@ -103,7 +103,9 @@ final class ParameterCasts {
         BigDecimal cast = type.size().hasScale()
                 ? fitted(isFloat ? number.round(new MathContext(Decimals.DIGITS)) : number, type)
                 : number;
-        boolean isUnchanged = given instanceof Number && cast.scale() == number.scale() && cast.compareTo(number) == 0;
+        boolean isWidened = given instanceof Float && type.is(Kind.DECIMAL); // as a double, 0.1f has further digits
+        boolean isUnchanged =
+                given instanceof Number && !isWidened && cast.scale() == number.scale() && cast.compareTo(number) == 0;
         return isUnchanged ? Optional.empty() : Optional.of(cast);
     }
 

@@ -72,9 +72,9 @@ final class ParameterUses {
                         .allMatch(Set::isEmpty);
     }
 
-    void check(IntFunction<@Nullable Object> values) throws SQLException {
+    void check(IntFunction<@Nullable Object> values, DateTimes dateTimes) throws SQLException {
         for (Map.Entry<Integer, DataType> use : expected.entrySet()) {
-            Literals.requireOfParameter(values.apply(use.getKey()), use.getValue());
+            Literals.requireOfParameter(values.apply(use.getKey()), use.getValue(), dateTimes);
         }
     }
 
@@ -148,6 +148,7 @@ final class ParameterUses {
     private static Optional<DataType> typeInText(@Nullable Object value) {
         return switch (value) {
             case Boolean _ -> Optional.of(DataType.BOOLEAN);
+            case Float _ -> Optional.of(DataType.REAL);
             case byte[] _ -> Optional.of(DataType.of("bytea"));
             case null, default -> Optional.empty();
         };

@@ -229,6 +229,12 @@ class ExpressionsAsOnPostgresTests {
                 given("DELETE FROM a WHERE n < ?", LocalDate.of(2026, 3, 1)),
                 given("SELECT CAST(? AS integer)", "A-7"),
                 given("SELECT CAST(? AS real)", "A-7"),
+                given("DELETE FROM a WHERE at < ?", "soon"),
+                given("DELETE FROM a WHERE due < ?", "soon"),
+                given("DELETE FROM a WHERE at < ?::timestamp", "soon"),
+                given("DELETE FROM a WHERE at < CAST(? AS timestamptz) - interval '1 day'", "soon"),
+                given("DELETE FROM a WHERE at > ?::timestamp", 1_800_000_000_000L),
+                given("SELECT ?::time", "soon"),
                 given("INSERT INTO a(id, n) VALUES (?, 1), (?, 2) ON CONFLICT (id) DO UPDATE SET n = 3", 9, 9));
     }
 

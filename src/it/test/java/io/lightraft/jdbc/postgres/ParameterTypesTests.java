@@ -19,6 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -121,6 +122,7 @@ class ParameterTypesTests {
                 true,
                 7,
                 5.0,
+                0.1f,
                 new BigDecimal("1.50"),
                 new byte[] {1, -1},
                 OffsetDateTime.parse("2026-06-30T22:30Z"),
@@ -143,6 +145,11 @@ class ParameterTypesTests {
         for (String sql : List.of("SELECT CAST(? AS " + type + ")", "SELECT ?::" + type)) {
             assertThat(answer(lightraft, sql, value)).as(sql).isEqualTo(answer(postgres, sql, value));
         }
+    }
+
+    @Test
+    void aFloatThatIsCastToADecimalGainsNoDigits() throws SQLException {
+        assertThat(answer(lightraft, "SELECT ?::numeric", 0.1f)).isEqualTo(answer(postgres, "SELECT ?::numeric", 0.1f));
     }
 
     @ParameterizedTest
