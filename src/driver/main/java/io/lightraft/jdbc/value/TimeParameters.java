@@ -3,6 +3,7 @@ package io.lightraft.jdbc.value;
 import io.lightraft.jdbc.value.TimeKind.Holds;
 import java.sql.Time;
 import java.sql.Timestamp;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -168,7 +169,9 @@ public record TimeParameters(DateTimes dateTimes) {
             return time.atOffset(value.offset);
         }
         LocalDateTime local = value.hasDate ? value.local : time.atDate(LocalDate.now(dateTimes.session()));
-        return time.atOffset(dateTimes.session().getRules().getOffset(dateTimes.sessionInstant(local)));
+        // A skipped time is read with the offset before the change, which its instant no longer has.
+        Duration offset = Duration.between(dateTimes.sessionInstant(local), local.toInstant(ZoneOffset.UTC));
+        return time.atOffset(ZoneOffset.ofTotalSeconds((int) offset.toSeconds()));
     }
 
     /** Returns empty for what is no date or time, and for the years that stand for infinity. */

@@ -69,6 +69,11 @@ class UnusualTimesTests {
     }
 
     @Test
+    void aSkippedTimeGivesATimeWithAZoneTheOffsetBeforeTheChange() throws SQLException {
+        assertThat(rows("SELECT ('2026-03-29 02:30'::timetz)::text")).isEqualTo("02:30:00+01");
+    }
+
+    @Test
     void anIndexServesWhereTheClocksChange() throws SQLException {
         run("CREATE INDEX ON t(local)");
 
