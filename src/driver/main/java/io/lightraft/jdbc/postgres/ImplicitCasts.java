@@ -113,7 +113,7 @@ final class ImplicitCasts {
                             .filter(item -> !item.isLiteral(Literal.Kind.TEXT))
                             .toList())
                     .unrounded();
-            for (Expression item : type.is(Kind.TIME, Kind.TIMESTAMP) ? items : List.<Expression>of()) {
+            for (Expression item : type.isTemporal() ? items : List.<Expression>of()) {
                 if (item.bare() instanceof Parameter parameter) {
                     expressions.context.takesType(parameter, type);
                 } else if (item.isLiteral(Literal.Kind.TEXT) && casts.convertsByKind(expressions.operand(item), type)) {

@@ -74,6 +74,14 @@ class UnusualTimesTests {
     }
 
     @Test
+    void anInstantBesideADateInARowIsSeenInTheSessionsZone() throws SQLException {
+        run("INSERT INTO t(id, day) VALUES (1, '2026-03-02'), (2, '2026-03-03')");
+
+        assertThat(rows("SELECT id FROM t WHERE (day, id) >= (?, 0)", OffsetDateTime.parse("2026-03-01T23:30Z")))
+                .isEqualTo("2");
+    }
+
+    @Test
     void anIndexServesWhereTheClocksChange() throws SQLException {
         run("CREATE INDEX ON t(local)");
 
