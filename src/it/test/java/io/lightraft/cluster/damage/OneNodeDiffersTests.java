@@ -51,6 +51,11 @@ class OneNodeDiffersTests {
         Difference(String edit) {
             this.edit = edit;
         }
+
+        /** Whether a write set applies despite it. A logged statement may not: it reads rows, and names definitions. */
+        boolean letsRowsApply() {
+            return this == VALUE || this == DEFINITION;
+        }
     }
 
     enum Role {
@@ -112,8 +117,7 @@ class OneNodeDiffersTests {
         }
         write(random, onlyReadCommitted);
 
-        boolean canApplyAll =
-                difference == Difference.DEFINITION || (difference == Difference.VALUE && onlyReadCommitted);
+        boolean canApplyAll = onlyReadCommitted && difference.letsRowsApply();
         if (!canApplyAll && awaitVerdict().equals("dispute")) {
             Set<String> onSomeNode = new TreeSet<>();
             for (int node = 0; node < ClusterFiles.NODES; node++) {
@@ -238,7 +242,9 @@ class OneNodeDiffersTests {
         if (restore.exitValue() == 0) {
             assertThat(paymentsIn(restored)).containsAll(acknowledged);
         } else {
-            assertThat(difference).as("only other rows may fail it").isNotEqualTo(Difference.DEFINITION);
+            assertThat(onlyReadCommitted && difference == Difference.DEFINITION)
+                    .as("write sets don't depend on the text of a definition")
+                    .isFalse();
             assertThat(output).content().containsPattern("(?i)entry \\d+").contains("--accept-differences");
             assertThat(restored).doesNotExist();
         }
