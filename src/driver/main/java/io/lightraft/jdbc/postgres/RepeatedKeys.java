@@ -120,7 +120,7 @@ public record RepeatedKeys(List<List<Expression>> rows) {
         return new RepeatedKeys(rows);
     }
 
-    /** @param sent the values of the statement's parameters, which have the forms of their columns */
+    /** Fails if two rows have one key. It takes the values as they are sent, in the forms of their columns. */
     public void refuse(List<TypedSql.Parameter> parameters, List<@Nullable Object> sent) throws SQLException {
         if (rows.isEmpty()) {
             return;
