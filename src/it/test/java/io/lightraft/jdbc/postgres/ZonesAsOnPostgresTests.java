@@ -196,7 +196,8 @@ class ZonesAsOnPostgresTests {
                 both.run("CREATE VIEW v AS SELECT id, " + value + " AS x FROM t");
                 both.run(inSession);
                 String text = i % 2 == 0 ? ", x::text" : ""; // shows that the view has kept the kind
-                both.compare("SELECT id, x" + text + " /* " + value + " */ FROM v ORDER BY id");
+                String column = value.endsWith("::time") ? "x::time" : "x"; // a view's may have further zeros
+                both.compare("SELECT id, " + column + text + " /* " + value + " */ FROM v ORDER BY id");
                 both.run("DROP VIEW v");
             } else if (i % 4 == 2) {
                 both.run("INSERT INTO copy SELECT id, %1$s, %1$s, %1$s, %1$s, %1$s FROM t".formatted(value));
