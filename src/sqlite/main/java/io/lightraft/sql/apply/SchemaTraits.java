@@ -36,6 +36,7 @@ final class SchemaTraits {
 
     private final CurrentSchema.Fact<Set<String>> ordinaryTables;
     private final CurrentSchema schema;
+    private final CurrentSchema.ObjectFact<Summary> ofObject;
     private final CurrentSchema.Fact<Summary> summary;
     private final CurrentSchema.Fact<Map<String, Reach>> reaches;
     private final CurrentSchema.Fact<Predicate<String>> passesOnWrites;
@@ -44,6 +45,8 @@ final class SchemaTraits {
     SchemaTraits(CurrentSchema schema) {
         ordinaryTables = schema.fact(HashSet::new);
         this.schema = schema;
+        ofObject = schema.objectFact(
+                object -> new Summary(isPlainToRead(object), AsciiCase.contains(object.sql(), "changes")));
         summary = schema.fact(this::summarize);
         reaches = schema.fact(HashMap::new);
         passesOnWrites = schema.fact(() -> {
@@ -102,12 +105,14 @@ final class SchemaTraits {
     }
 
     private Summary summarize() throws SQLException {
-        List<SchemaObject> all =
-                schema.all().stream().filter(object -> !isOwn(object)).toList();
+        List<Summary> all = schema.all().stream()
+                .filter(object -> !isOwn(object))
+                .map(ofObject::of)
+                .toList();
         return new Summary(
-                all.stream().allMatch(SchemaTraits::isPlainToRead)
+                all.stream().allMatch(Summary::isPlainToRead)
                         && schema.temporary().stream().allMatch(object -> !object.runsCode() && isPlain(object.sql())),
-                all.stream().anyMatch(object -> AsciiCase.contains(object.sql(), "changes")));
+                all.stream().anyMatch(Summary::mayCallChanges));
     }
 
     /**

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -65,7 +66,8 @@ public final class LargestRowid {
 
     public LargestRowid(WriteConnection writer, CurrentSchema current, Rules rules) {
         exhausted = new ExhaustedTables(writer, current);
-        unusualTables = current.fact(() -> findUnusualTables(current));
+        CurrentSchema.ObjectFact<Boolean> isUnusual = current.objectFact(LargestRowid::isUnusual);
+        unusualTables = current.fact(() -> findTables(current, isUnusual::of));
         writer.addUpdateListener((type, schema, table, rowid) -> {
             if (watch != null && type != SQLiteUpdateListener.Type.DELETE) {
                 watch.written(type == SQLiteUpdateListener.Type.INSERT, schema, table, rowid);
@@ -118,14 +120,13 @@ public final class LargestRowid {
                 + "\": SQLite might then pick rowids at random, differently on each node; use a smaller one";
     }
 
-    private static Map<Table, SchemaObject> findUnusualTables(CurrentSchema current) throws SQLException {
+    private static Map<Table, SchemaObject> findTables(CurrentSchema current, Predicate<SchemaObject> wanted)
+            throws SQLException {
         Map<Table, SchemaObject> found = new LinkedHashMap<>();
         current.main().objects().stream()
-                .filter(LargestRowid::isUnusual)
+                .filter(wanted)
                 .forEach(table -> found.put(new Table("main", table.name()), table));
-        current.temporary().stream()
-                .filter(LargestRowid::isUnusual)
-                .forEach(table -> found.put(new Table("temp", table.name()), table));
+        current.temporary().stream().filter(wanted).forEach(table -> found.put(new Table("temp", table.name()), table));
         return found;
     }
 

@@ -39,7 +39,9 @@ public final class LongTexts {
         this.schema = schema;
         this.calls = calls;
         this.maxValueBytes = maxValueBytes;
-        definitions = schema.fact(() -> new SlowDefinitions(schema.main(), SchemaReader.of(connection), calls));
+        var each = schema.objectFact(object -> SlowDefinitions.Definition.of(object, calls));
+        definitions =
+                schema.fact(() -> new SlowDefinitions(schema.main(), SchemaReader.of(connection), calls, each::of));
     }
 
     /**

@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
@@ -23,16 +24,29 @@ final class SlowDefinitions {
     /** Matches a name from its first quote on. That part is ignored, as a statement may double the quote. */
     private static final Pattern FROM_A_QUOTE_ON = Pattern.compile("[\"'`].*", Pattern.DOTALL);
 
+    /** What one definition says, whatever else the schema has. */
+    record Definition(int limit, boolean mayHaveParents) {
+
+        static Definition of(SchemaObject object, SlowCalls calls) {
+            return new Definition(calls.limitOf(object.sql()), AsciiCase.contains(object.sql(), "references"));
+        }
+    }
+
     private final SlowCalls calls;
+    private final Function<SchemaObject, Definition> definitions;
     /** The length limit of each such table or view, by its name. */
     private final Map<String, Integer> limits = new HashMap<>();
 
-    SlowDefinitions(SchemaCatalog schema, SchemaReader reader, SlowCalls calls) throws SQLException {
+    SlowDefinitions(
+            SchemaCatalog schema, SchemaReader reader, SlowCalls calls, Function<SchemaObject, Definition> definitions)
+            throws SQLException {
         this.calls = calls;
+        this.definitions = definitions;
         Map<String, String> others = new HashMap<>();
         for (SchemaObject object : schema.objects()) {
             if (!object.sql().isEmpty()) {
-                classify(object.isTableOrView() ? object.name() : object.table(), object.sql(), others);
+                String name = object.isTableOrView() ? object.name() : object.table();
+                classify(name, object.sql(), definitions.apply(object).limit, others);
             }
         }
         if (!limits.isEmpty()) {
@@ -42,9 +56,8 @@ final class SlowDefinitions {
     }
 
     /** Notes the limit of a definition that has slow calls. Any other is added to {@code others}, under its name. */
-    private void classify(String name, String definition, Map<String, String> others) {
+    private void classify(String name, String definition, int limit, Map<String, String> others) {
         String key = FROM_A_QUOTE_ON.matcher(AsciiCase.lower(name)).replaceFirst("");
-        int limit = calls.limitOf(definition);
         if (limit < SlowCalls.NO_LIMIT) {
             limits.merge(key, limit, Math::min);
         } else {
@@ -56,8 +69,9 @@ final class SlowDefinitions {
     private void addCascades(SchemaCatalog schema, SchemaReader reader, Map<String, String> others)
             throws SQLException {
         for (SchemaObject table : schema.objects(SchemaObject.Type.TABLE)) {
-            if (AsciiCase.contains(table.sql(), "references")) {
-                reader.cascadingParents(table.name()).forEach(parent -> classify(parent, table.name(), others));
+            if (definitions.apply(table).mayHaveParents) {
+                reader.cascadingParents(table.name())
+                        .forEach(parent -> classify(parent, table.name(), calls.limitOf(table.name()), others));
             }
         }
     }
@@ -86,8 +100,8 @@ final class SlowDefinitions {
         String text = AsciiCase.lower(sql);
         boolean usesAll = CHECKS_ALL.stream().anyMatch(text::contains);
         for (Map.Entry<String, Integer> definition : limits.entrySet()) {
-            if (usesAll || text.contains(definition.getKey())) {
-                limit = Math.min(limit, definition.getValue());
+            if (definition.getValue() < limit && (usesAll || text.contains(definition.getKey()))) {
+                limit = definition.getValue();
             }
         }
         return limit;

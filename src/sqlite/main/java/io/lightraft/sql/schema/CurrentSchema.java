@@ -4,7 +4,11 @@ import io.lightraft.sql.text.SqlText;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +41,29 @@ public final class CurrentSchema {
         }
     }
 
+    /** A value that depends on one object alone. It is kept while the schema changes around that object. */
+    public final class ObjectFact<T> {
+
+        private final Function<SchemaObject, T> derive;
+        private Map<SchemaObject, T> values = new HashMap<>();
+        private Map<SchemaObject, T> earlier = Map.of();
+        private long loadedIn;
+
+        private ObjectFact(Function<SchemaObject, T> derive) {
+            this.derive = derive;
+        }
+
+        public T of(SchemaObject object) {
+            if (loadedIn != generation) { // so the values of dropped objects don't pile up
+                earlier = values;
+                values = new HashMap<>();
+                loadedIn = generation;
+            }
+            return values.computeIfAbsent(
+                    object, key -> Objects.requireNonNullElseGet(earlier.get(key), () -> derive.apply(key)));
+        }
+    }
+
     private final Fact<SchemaCatalog> main;
     private final Fact<List<SchemaObject>> temporary;
     private long generation;
@@ -50,6 +77,10 @@ public final class CurrentSchema {
 
     public <T> Fact<T> fact(Loader<T> loader) {
         return new Fact<>(loader);
+    }
+
+    public <T> ObjectFact<T> objectFact(Function<SchemaObject, T> derive) {
+        return new ObjectFact<>(derive);
     }
 
     public SchemaCatalog main() throws SQLException {
