@@ -242,7 +242,11 @@ final class Casts {
                 to.equals(DataType.PATTERN)
                         ? Optional.of(RegularExpressions.translate(text))
                         : fitted(text, to).map(Object::toString);
-            case BYTES -> Optional.of(bytesOf(text));
+            case BYTES ->
+                Optional.of(bytes(text)
+                        .orElseThrow(() -> new Refusal(
+                                "A text with escapes as a bytea",
+                                "Pass a byte[], or \\x and two digits for each byte.")));
             case TIME -> dateTimes.timeForm(text);
             case TIMESTAMP ->
                 dateTimes
@@ -455,7 +459,9 @@ final class Casts {
             case DATE -> DateTimes.dateForm(text).map(Coercion::text);
             case TIME, TIMESTAMP -> timeForm(text, to).map(Coercion::text);
             case UUID -> UuidForm.parse(text).map(Coercion::text);
-            case BYTES -> bytes(text).map(Coercion::replacedBy);
+            case BYTES ->
+                bytes(text)
+                        .map(bytes -> Coercion.replacedBy("x'" + HexFormat.of().formatHex(bytes) + "'"));
             case JSON -> Optional.of(Coercion.text(json(text, to)));
             case ARRAY ->
                 matching(text.equals("{}") ? "[]" : text, "(?s)\\[.*]\\s*").map(Coercion::text);
@@ -477,20 +483,11 @@ final class Casts {
         return type.equals(DataType.JSONB) ? canonical : text;
     }
 
-    private static Optional<String> bytes(String text) {
+    private static Optional<byte[]> bytes(String text) {
         if (HEX_BYTES.matcher(text).matches()) {
-            return Optional.of("x'" + text.substring(2) + "'");
+            return Optional.of(HexFormat.of().parseHex(text.substring(2)));
         }
-        return matching(text, "[^\\\\]*").map(plain -> "CAST(" + quoted(plain) + " AS BLOB)");
-    }
-
-    private static byte[] bytesOf(String text) throws Refusal {
-        if (bytes(text).isEmpty()) {
-            throw new Refusal("A text with escapes as a bytea", "Pass a byte[], or \\x and two digits for each byte.");
-        }
-        return text.startsWith("\\x")
-                ? HexFormat.of().parseHex(text.substring(2))
-                : text.getBytes(StandardCharsets.UTF_8);
+        return matching(text, "[^\\\\]*").map(plain -> plain.getBytes(StandardCharsets.UTF_8));
     }
 
     private static Optional<String> matching(String text, String pattern) {

@@ -169,10 +169,8 @@ final class DataStatement implements DialectRules, Expressions.Context {
         for (Syntax node : tree.nodes()) {
             expressions.bind(node);
             GroupingChecks.check(binding, node);
-            if (node instanceof Cast cast
-                    && cast.value().bare() instanceof Parameter parameter
-                    && (types.of(cast).isNumber() || types.of(cast).isTemporal())) {
-                expects(parameter, types.of(cast));
+            if (node instanceof Cast cast && cast.value().bare() instanceof Parameter parameter) {
+                checkCast(parameter, types.of(cast));
             }
             if (node instanceof Cast cast
                     && DataType.of(cast.type()).is(Kind.INTEGER)
@@ -180,8 +178,7 @@ final class DataStatement implements DialectRules, Expressions.Context {
                 noteParametersOf(cast);
             } else if (node instanceof Cast cast
                     && cast.value().bare() instanceof Parameter parameter
-                    && (tree.source(parameter).equals("?")
-                            || types.of(cast).is(Kind.INTERVAL))) { // a numbered one may have other uses
+                    && (tree.isOnlyUse(parameter) || types.of(cast).is(Kind.INTERVAL))) {
                 DataType type = types.of(cast);
                 parameters.cast.put(
                         parameter.number(),
@@ -649,6 +646,14 @@ final class DataStatement implements DialectRules, Expressions.Context {
         }
     }
 
+    private void checkCast(Parameter parameter, DataType type) throws SQLException {
+        if (type.isBytea() && !tree.isOnlyUse(parameter)) {
+            throw new Refusal("A cast to bytea of a parameter that is used more than once", "Give each use its own.");
+        } else if (type.isNumber() || type.isTemporal() || type.is(Kind.ARRAY)) {
+            parameters.expected.put(parameter.number(), new ParameterUses.Expected(type, /* isCast= */ true));
+        }
+    }
+
     /** Notes the parameter that a subquery selects, if a cast outside takes its local time. */
     private void noteCastOutside(Cast cast) throws SQLException {
         DataType type = types.of(cast);
@@ -680,10 +685,9 @@ final class DataStatement implements DialectRules, Expressions.Context {
         parameters.besideWallTimes.add(parameter.number());
     }
 
-    /** A numbered parameter may have other uses. */
     @Override
     public void converts(Parameter parameter, DataType type) {
-        if (tree.source(parameter).equals("?")) {
+        if (tree.isOnlyUse(parameter)) {
             parameters.cast.put(parameter.number(), type);
         }
     }
@@ -691,7 +695,7 @@ final class DataStatement implements DialectRules, Expressions.Context {
     @Override
     public void expects(Parameter parameter, DataType type) {
         if (!type.is(Kind.TEXT, Kind.BYTES, Kind.ARRAY)) {
-            parameters.expected.put(parameter.number(), type);
+            parameters.expected.put(parameter.number(), new ParameterUses.Expected(type, /* isCast= */ false));
         }
     }
 

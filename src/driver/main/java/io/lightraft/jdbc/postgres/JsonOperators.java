@@ -216,8 +216,7 @@ final class JsonOperators {
                     .allMatch(Names.Stored.class::isInstance);
         } else if (inner instanceof Cast cast) {
             return constant(cast).isPresent()
-                    || (cast.value() instanceof Parameter parameter
-                            && expressions.tree.source(parameter).equals("?"))
+                    || (cast.value() instanceof Parameter parameter && expressions.tree.isOnlyUse(parameter))
                     || isCanonical(cast.value());
         }
         return inner instanceof Binary operation

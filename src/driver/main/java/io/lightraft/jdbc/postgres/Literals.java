@@ -55,6 +55,13 @@ final class Literals {
                 "Cannot cast " + SqlNames.literal(text) + " to " + type + ". Correct that value.");
     }
 
+    static SQLException noTime(String text, DataType type) {
+        return Invalid.value(
+                Invalid.DATETIME_FORMAT,
+                "Cannot cast " + SqlNames.literal(text) + " to " + type.name()
+                        + ". Pass a java.time value, or a text as in ISO 8601.");
+    }
+
     static void requireRange(String number, DataType type) throws SQLException {
         BigDecimal exact = Decimals.parse(number).orElse(null);
         boolean fits;
@@ -80,10 +87,7 @@ final class Literals {
         boolean isTime = DateTimes.isDateOrTime(value);
         if (value instanceof String text && type.isTemporal()) {
             if (!new Casts(dateTimes).sortsAs(text, type)) {
-                throw Invalid.value(
-                        Invalid.DATETIME_FORMAT,
-                        "Cannot cast " + SqlNames.literal(text) + " to " + type.name()
-                                + ". Pass a java.time value, or a text as in ISO 8601.");
+                throw noTime(text, type);
             }
         } else if (value instanceof String text) {
             boolean mayBeWider = type.is(Kind.INTEGER) && WHOLE.matcher(text).matches();

@@ -26,18 +26,15 @@ final class ParameterCasts {
 
     private ParameterCasts() {}
 
-    static boolean isNumberOrBoolean(DataType type) {
+    private static boolean isNumberOrBoolean(DataType type) {
         return type.is(Kind.BOOLEAN) || (type.isNumber() && !type.isSingle());
     }
 
-    /**
-     * Whether it casts a parameter to a number or boolean, and needs only the {@link #coercion}. A numbered parameter may
-     * have other uses.
-     */
+    /** Whether it casts a parameter to a number or boolean, and needs only the {@link #coercion}. */
     static boolean takes(Cast cast, SyntaxTree tree) {
         return cast.value().bare() instanceof Parameter parameter
                 && isNumberOrBoolean(DataType.of(cast.type()))
-                && tree.source(parameter).equals("?");
+                && tree.isOnlyUse(parameter);
     }
 
     /** Whether it casts a parameter to a decimal, which a decimal column does anyway with what it gets. */
@@ -52,6 +49,15 @@ final class ParameterCasts {
         }
         String affinity = type.is(Kind.DECIMAL) ? "NUMERIC" : "REAL";
         return new Coercion.Computed(value -> value.map(sql -> "CAST(" + sql + " AS " + affinity + ")"));
+    }
+
+    /** Fails for a text that may be compared with a type, as '2026-12' with dates, but is no value of it. */
+    static void requireWholeValue(String text, DataType type, DateTimes dateTimes) throws SQLException {
+        if (type.is(Kind.ARRAY) && !text.startsWith("{") && !text.startsWith("[")) {
+            throw Literals.invalid(text, "an array");
+        } else if (type.isTemporal() && !text.endsWith("infinity") && !new Casts(dateTimes).spells(text, type)) {
+            throw Literals.noTime(text, type);
+        }
     }
 
     /** Returns what is sent for a value that is cast to a type, unless it is sent as it is. */

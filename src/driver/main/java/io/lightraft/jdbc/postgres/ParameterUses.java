@@ -29,6 +29,9 @@ final class ParameterUses {
      */
     record Reading(ParameterTypes types, Map<Integer, Object> castValues) {}
 
+    /** A type of which a value must be. Only a comparison takes the beginning of one. */
+    record Expected(DataType type, boolean isCast) {}
+
     /** Those on whose types the SQL depends: in arithmetic, beside dates, and in values that become integers. */
     final Set<Integer> typed = new HashSet<>();
 
@@ -59,8 +62,7 @@ final class ParameterUses {
     /** The types to which they are cast, also implicitly. */
     final Map<Integer, DataType> cast = new HashMap<>();
 
-    /** The types of which their values must be. */
-    final Map<Integer, DataType> expected = new HashMap<>();
+    final Map<Integer, Expected> expected = new HashMap<>();
 
     /** Whether the SQL, or what is sent, may depend on the values. In most statements nothing does. */
     private boolean dependsOnValues = true;
@@ -73,8 +75,12 @@ final class ParameterUses {
     }
 
     void check(IntFunction<@Nullable Object> values, DateTimes dateTimes) throws SQLException {
-        for (Map.Entry<Integer, DataType> use : expected.entrySet()) {
-            Literals.requireOfParameter(values.apply(use.getKey()), use.getValue(), dateTimes);
+        for (Map.Entry<Integer, Expected> use : expected.entrySet()) {
+            Object value = values.apply(use.getKey());
+            Literals.requireOfParameter(value, use.getValue().type, dateTimes);
+            if (use.getValue().isCast && value instanceof String text) {
+                ParameterCasts.requireWholeValue(text, use.getValue().type, dateTimes);
+            }
         }
     }
 

@@ -294,19 +294,16 @@ final class Types {
         return cast.isStandard()
                 && (target.is(Kind.INTEGER, Kind.FLOAT, Kind.TEXT, Kind.BYTES) || target.equals(DataType.NUMERIC))
                 && !cast.value().isLiteral(Literal.Kind.TEXT)
-                && !(cast.value().bare() instanceof Parameter && ParameterCasts.isNumberOrBoolean(target))
+                && !(cast.value().bare() instanceof Parameter && !target.is(Kind.BYTES))
                 && !(dialect == Dialect.POSTGRESQL && isOnlyPostgresqls(cast, target))
                 && of(cast.value()).is(Kind.UNKNOWN);
     }
 
-    /** SQLite makes a number of what is cast to a name that it doesn't know, such as bytea, and ignores sizes. */
+    /** SQLite makes a number of what is cast to a name that it doesn't know, such as bytea. */
     private static boolean isOnlyPostgresqls(Cast cast, DataType target) {
-        boolean hasSize =
-                target.isSingle() || (target.is(Kind.TEXT) && target.size().precision() > 0);
         return JsonTexts.isExtraction(cast.value())
                 || (target.is(Kind.TEXT, Kind.BYTES)
-                        && !SQLITE_TEXT_OR_BLOB.matcher(cast.type()).find())
-                || (hasSize && cast.value().bare() instanceof Parameter);
+                        && !SQLITE_TEXT_OR_BLOB.matcher(cast.type()).find());
     }
 
     private DataType ofCast(Cast cast) throws SQLException {

@@ -2,15 +2,18 @@ package io.lightraft.jdbc.syntax;
 
 import io.lightraft.jdbc.syntax.Expression.Parameter;
 import java.sql.SQLException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A text and its tree. Immutable.
  *
  * @param nodes all of them, each after its children
  * @param parameters in the order of the text
+ * @param sharedNumbers the numbers that several parameters have
  * @param reservedNames the names that SQLite takes for keywords unless they are quoted
  * @param sortTerms by the places of their values
  * @param rangeKeys the sort keys of the windows whose RANGE has an offset
@@ -20,6 +23,7 @@ public record SyntaxTree(
         Syntax root,
         List<Syntax> nodes,
         List<Parameter> parameters,
+        Set<Integer> sharedNumbers,
         List<Span> reservedNames,
         Map<Span, Syntax.SortTerm> sortTerms,
         List<Expression> rangeKeys) {
@@ -56,6 +60,7 @@ public record SyntaxTree(
                             root,
                             root.insideOut(any -> true),
                             parser.expressions.parameters,
+                            sharedNumbers(parser.expressions.parameters),
                             in.reservedNames,
                             parser.expressions.sortTerms,
                             parser.expressions.rangeKeys))
@@ -68,6 +73,17 @@ public record SyntaxTree(
                     TOO_COMPLEX,
                     e);
         }
+    }
+
+    private static Set<Integer> sharedNumbers(List<Parameter> parameters) {
+        Set<Integer> seen = new HashSet<>();
+        Set<Integer> shared = new HashSet<>();
+        for (Parameter parameter : parameters) {
+            if (!seen.add(parameter.number())) {
+                shared.add(parameter.number());
+            }
+        }
+        return shared;
     }
 
     /** Returns the place of the token at which the grammar of statements ends. It is empty at the end of the text. */
@@ -84,6 +100,11 @@ public record SyntaxTree(
     /** Like {@link Syntax#all} of the root, without another walk. */
     public <T extends Syntax> List<T> all(Class<T> kind) {
         return nodes.stream().filter(kind::isInstance).map(kind::cast).toList();
+    }
+
+    /** Whether no other parameter has the same value, so that it can be converted for this place. */
+    public boolean isOnlyUse(Parameter parameter) {
+        return !sharedNumbers.contains(parameter.number());
     }
 
     /** Whether a value is a whole term of an ORDER BY. */

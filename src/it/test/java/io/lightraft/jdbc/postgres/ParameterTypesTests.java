@@ -1,6 +1,8 @@
 package io.lightraft.jdbc.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.lightraft.jdbc.OneNode;
 import io.lightraft.load.source.SourceServer;
@@ -16,6 +18,7 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -28,6 +31,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A parameter that meets no column of its own type has the type of its value, as in PostgreSQL. */
 @Tag("thorough")
 class ParameterTypesTests {
+
+    private static final Pattern PLAIN_PARAMETER = Pattern.compile("\\?(?!1)");
 
     private static OneNode node;
     private static Connection postgres;
@@ -147,6 +152,45 @@ class ParameterTypesTests {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            timestamp   | ''
+            timestamp   | 2026-12
+            timestamptz | 2026
+            time        | 10
+            timetz      | ''
+            date        | 2026-12
+            int[]       | abc
+            text[]      | ''
+            uuid        | abc""")
+    void aTextThatIsNoValueOfATypeIsNotCastToIt(String type, String value) {
+        for (String sql : List.of("SELECT CAST(? AS " + type + ")", "SELECT ?::" + type)) {
+            SQLException expected = assertThrows(SQLException.class, () -> answer(postgres, sql, value));
+            SQLException actual = assertThrows(SQLException.class, () -> answer(lightraft, sql, value), sql);
+
+            assertThat(actual.getSQLState()).as(sql).isEqualTo(expected.getSQLState());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            bytea        | \\x01ff
+            jsonb        | {"b":1,"a":2}
+            uuid         | 123E4567-E89B-42D3-A456-426614174000
+            int[]        | {1,2}
+            timestamp(0) | 2026-07-01T10:00:00.6
+            timestamp    | infinity""")
+    void aNumberedParameterWithOneUseIsCastLikeAPlainOne(String type, String value) throws SQLException {
+        assertThat(answer(lightraft, "SELECT ?1::" + type, value))
+                .isEqualTo(answer(postgres, "SELECT ?::" + type, value));
+    }
+
+    @Test
+    void aParameterWithSeveralUsesIsNotCastToBytes() {
+        assertThatThrownBy(() -> answer(lightraft, "SELECT ?1::bytea, ?1", "ab"))
+                .hasMessageContaining("used more than once");
+    }
+
     @Test
     void aFloatThatIsCastToADecimalGainsNoDigits() throws SQLException {
         assertThat(answer(lightraft, "SELECT ?::numeric", 0.1f)).isEqualTo(answer(postgres, "SELECT ?::numeric", 0.1f));
@@ -204,7 +248,9 @@ class ParameterTypesTests {
     /** Gives all parameters the same value. */
     private static String answer(Connection connection, String sql, Object value) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            for (int i = 1; i <= sql.chars().filter(c -> c == '?').count(); i++) {
+            for (int i = 1;
+                    i <= Math.max(1, PLAIN_PARAMETER.matcher(sql).results().count());
+                    i++) {
                 statement.setObject(i, value);
             }
             try (ResultSet rows = statement.executeQuery()) {
