@@ -31,12 +31,24 @@ final class CombinedTimes {
             List<Names.Column> row = combines ? expressions.names.columns(query) : List.of();
             for (int i = 0; i < row.size(); i++) {
                 DataType common = expressions.types.typed(row.get(i)).type().unrounded();
+                if (common.is(Kind.DATE)) {
+                    noteParameters(row.get(i));
+                }
                 for (Syntax arm : common.is(Kind.TIMESTAMP) ? query.arms() : List.<Syntax>of()) {
                     List<Names.Column> own = expressions.names.columns(arm);
                     if (own.size() == row.size()) {
                         add(arm, own.get(i), common, stored);
                     }
                 }
+            }
+        }
+    }
+
+    /** Beside dates, the value of a parameter decides whether they become timestamps. */
+    private void noteParameters(Names.Column column) throws SQLException {
+        for (Names.Origin origin : column.origins()) {
+            if (origin instanceof Names.Selected selected && selected.value().bare() instanceof Parameter parameter) {
+                expressions.context.dependsOnType(parameter);
             }
         }
     }

@@ -12,9 +12,11 @@ import java.sql.SQLFeatureNotSupportedException;
 import java.sql.Statement;
 import java.sql.Timestamp;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.OffsetTime;
 import java.util.Calendar;
+import java.util.List;
 import java.util.StringJoiner;
 import java.util.TimeZone;
 import org.junit.jupiter.api.AfterEach;
@@ -79,6 +81,19 @@ class UnusualTimesTests {
 
         assertThat(rows("SELECT id FROM t WHERE (day, id) >= (?, 0)", OffsetDateTime.parse("2026-03-01T23:30Z")))
                 .isEqualTo("2");
+    }
+
+    @Test
+    void aDateIsItsMidnightInAUnionWithAParameter() throws SQLException {
+        run("INSERT INTO t(id, day) VALUES (1, '2026-03-02')");
+
+        for (Object midnight :
+                List.of(LocalDateTime.parse("2026-03-02T00:00"), OffsetDateTime.parse("2026-03-01T23:00Z"))) {
+            assertThat(rows("SELECT count(*) FROM (SELECT day FROM t UNION SELECT ?) days", midnight))
+                    .isEqualTo("1");
+            assertThat(rows("SELECT count(DISTINCT x) FROM (VALUES (date '2026-03-02'), (?)) days(x)", midnight))
+                    .isEqualTo("1");
+        }
     }
 
     @Test
