@@ -19,6 +19,9 @@ final class SimulationNetwork {
 
     private static final int MAX_LATE_MILLIS = 60;
 
+    /** Frames that cause each other would fill the heap, and not fail the episode. */
+    private static final int MAX_FRAMES_AT_ONCE = 50_000;
+
     record Flight(long due, long number, long from, Frame frame) {}
 
     private record Stream(long from, long to, boolean bulk) {}
@@ -74,6 +77,7 @@ final class SimulationNetwork {
         while (inbox != null && !inbox.isEmpty() && inbox.peek().due() <= now) {
             arrived.add(inbox.poll());
         }
+        SimulationInvariants.check(arrived.size() < MAX_FRAMES_AT_ONCE, "frames multiply");
         return arrived;
     }
 

@@ -11,6 +11,7 @@ import io.lightraft.node.transport.frame.FrameSender;
 import io.lightraft.raft.Raft;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -66,6 +67,8 @@ public final class PoisonEntry {
     /** How long a stuck node waits for another one to lead, before it campaigns itself. */
     private static final int PATIENT_ELECTION_TIMEOUTS = 3;
 
+    private record Question(long from, Frame.EntryFate report) {}
+
     private final Raft raft;
     private final FateReports reports;
     private final StandstillNotice notice;
@@ -90,6 +93,13 @@ public final class PoisonEntry {
     /** The operators' requests that wait for this node to get past the entry. */
     private final List<CompletableFuture<Void>> ordered = new ArrayList<>();
 
+    /**
+     * The reports on an entry ahead of this node that it has answered lately. Its answer looks like a report, so two
+     * such nodes would otherwise answer each other without end.
+     */
+    private final Set<Question> answered = new HashSet<>();
+
+    private int ticksToForget;
     private long lastFailed;
     private @Nullable Set<Long> missingThen;
     private int ticksToReport;
@@ -153,6 +163,10 @@ public final class PoisonEntry {
 
     public void tick() {
         leaderlessTicks = raft.leaderId() == 0 ? leaderlessTicks + 1 : 0;
+        if (--ticksToForget <= 0) {
+            ticksToForget = REPORT_INTERVAL_MILLIS / 2 / tickMillis;
+            answered.clear();
+        }
         StuckEntry now = stuckEntry;
         if (now == null) {
             return;
@@ -201,11 +215,18 @@ public final class PoisonEntry {
             }
             describe();
         } else if (stuckEntry == null && asks && !isBlank() && (report.ordered() || isLeaderlessTooLong())) {
-            // Answer even if this node can't promise anything, so that an operator need not declare it missing.
-            sendFate(from, report.index(), Fate.STUCK, null);
-            if (report.fate() == Fate.GIVEN_UP) {
-                effects.giveUp(report.index(), "", report.ordered());
-            }
+            answerAhead(from, report);
+        }
+    }
+
+    private void answerAhead(long from, Frame.EntryFate report) {
+        if (!answered.add(new Question(from, report))) {
+            return;
+        }
+        // Answer even if this node can't promise anything, so that an operator need not declare it missing.
+        sendFate(from, report.index(), Fate.STUCK, null);
+        if (report.fate() == Fate.GIVEN_UP) {
+            effects.giveUp(report.index(), "", report.ordered());
         }
     }
 
