@@ -111,6 +111,7 @@ class StarvedClusterTests {
             cluster.maxDelayTicks = 1;
             List<Node> followers = followers(cluster, leader);
             starve(followers);
+            followers.forEach(node -> node.writeTicks = 1); // a disk that stalls for a whole turn splits the vote
             leader.crash();
             followers.forEach(node -> node.core.presumedDead(leader.member.raftId()));
 
