@@ -459,9 +459,7 @@ final class Casts {
             case DATE -> DateTimes.dateForm(text).map(Coercion::text);
             case TIME, TIMESTAMP -> timeForm(text, to).map(Coercion::text);
             case UUID -> UuidForm.parse(text).map(Coercion::text);
-            case BYTES ->
-                bytes(text)
-                        .map(bytes -> Coercion.replacedBy("x'" + HexFormat.of().formatHex(bytes) + "'"));
+            case BYTES -> bytes(text).map(_ -> Coercion.replacedBy(blobLiteral(text)));
             case JSON -> Optional.of(Coercion.text(json(text, to)));
             case ARRAY ->
                 matching(text.equals("{}") ? "[]" : text, "(?s)\\[.*]\\s*").map(Coercion::text);
@@ -481,6 +479,10 @@ final class Casts {
     private static String json(String text, DataType type) throws SQLException {
         String canonical = JsonText.canonical(text);
         return type.equals(DataType.JSONB) ? canonical : text;
+    }
+
+    private static String blobLiteral(String text) {
+        return text.startsWith("\\x") ? "x'" + text.substring(2) + "'" : "CAST(" + quoted(text) + " AS BLOB)";
     }
 
     private static Optional<byte[]> bytes(String text) {
