@@ -77,7 +77,7 @@ public record TimeKind(Holds holds, OptionalInt precision) {
         if (!isDeclared()) {
             return time;
         }
-        LocalDateTime micros = round(time, MICROSECONDS, /* halfUp= */ true);
+        LocalDateTime micros = toMicroseconds(time);
         return round(micros, precision.getAsInt(), !micros.isBefore(EPOCH_OF_POSTGRESQL));
     }
 
@@ -85,6 +85,10 @@ public record TimeKind(Holds holds, OptionalInt precision) {
     LocalTime round(LocalTime time) {
         LocalDateTime rounded = round(EPOCH_OF_POSTGRESQL.with(time));
         return rounded.getDayOfMonth() == 1 ? rounded.toLocalTime() : LocalTime.MAX;
+    }
+
+    static LocalDateTime toMicroseconds(LocalDateTime time) {
+        return round(time, MICROSECONDS, /* halfUp= */ true);
     }
 
     private static LocalDateTime round(LocalDateTime time, int places, boolean halfUp) {

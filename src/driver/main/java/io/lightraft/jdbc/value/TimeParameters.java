@@ -64,7 +64,8 @@ public record TimeParameters(DateTimes dateTimes) {
         }
         return read(given)
                 .filter(Reading::hasDate)
-                .map(value -> type.isDate() ? asSent(given, value).local.toLocalDate() : timestamp(value, kind));
+                .map(value -> type.isDate() || value.offset == null ? asSent(given, value) : value)
+                .map(value -> type.isDate() ? value.local.toLocalDate() : timestamp(value, kind));
     }
 
     /** Returns the next day's midnight for a text such as {@code 2026-03-01 24:00}. */
@@ -78,12 +79,11 @@ public record TimeParameters(DateTimes dateTimes) {
                 .map(day -> day.local().plusDays(1) + offset);
     }
 
-    /** PostgreSQL's driver rounds a timestamp to microseconds, which may begin the next day. */
+    /** PostgreSQL's driver rounds a timestamp to microseconds, which may begin the next day, or another offset. */
     private static Reading asSent(Object given, Reading value) {
         return given instanceof String || !value.hasDate
                 ? value
-                : new Reading(
-                        value.local.plusNanos(500).truncatedTo(ChronoUnit.MICROS), value.offset, /* hasDate= */ true);
+                : new Reading(TimeKind.toMicroseconds(value.local), value.offset, /* hasDate= */ true);
     }
 
     /** Returns a value that is compared with dates. Those of {@code java.time} keep their time of day. */

@@ -84,6 +84,13 @@ class UnusualTimesTests {
     }
 
     @Test
+    void aLocalTimeIsRoundedToMicrosecondsBeforeItGetsItsOffset() throws SQLException {
+        LocalDateTime beforeTheRepeatedHour = LocalDateTime.parse("2026-10-25T01:59:59.999999999");
+
+        assertThat(rows("SELECT ?::timestamptz::text", beforeTheRepeatedHour)).isEqualTo("2026-10-25 02:00:00+01");
+    }
+
+    @Test
     void aDateIsItsMidnightInAUnionWithAParameter() throws SQLException {
         run("INSERT INTO t(id, day) VALUES (1, '2026-03-02')");
 
