@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -83,13 +84,32 @@ class GeneratedUndoTests {
         }
     }
 
+    @Tag("thorough")
+    @Test
+    void aRowThatTheMistakeHasMadeAnOrphanIsRestoredWithoutItsParent() throws IOException {
+        try (UndoFixture db = new UndoFixture(directory)) {
+            long mistake = db.run(
+                    "CREATE TABLE team(id INTEGER PRIMARY KEY, name UNIQUE, parent REFERENCES team ON DELETE SET NULL)",
+                    "INSERT INTO team VALUES(1, 'old', NULL), (2, 'young', 1)",
+                    "UPDATE OR REPLACE team SET name = 'same'");
+            db.run("INSERT INTO team VALUES(3, 'old', NULL)");
+            assertThat(db.rows("SELECT * FROM team ORDER BY id")).isEqualTo("2,same,1 3,old,null");
+
+            assertThat(db.undo(mistake)).singleElement().asString().startsWith("skipped team (id=1)");
+
+            assertThat(db.rows("SELECT * FROM team ORDER BY id")).isEqualTo("2,young,1 3,old,null");
+        }
+    }
+
     private static void undoOneMistake(UndoFixture db, Random random, String where) throws IOException {
         Map<String, String> before;
         Map<String, String> after;
+        Set<List<Object>> orphans;
         String mistake;
         do {
             write(db, random, 30);
             before = rows(db);
+            orphans = new HashSet<>(orphans(db));
             mistake = attempt(db, random, MISTAKES);
             after = rows(db);
         } while (after.equals(before));
@@ -99,6 +119,7 @@ class GeneratedUndoTests {
         String script = db.script(index, Undo.WHOLE_ENTRY);
         write(db, random, laterWrites);
         Map<String, String> live = rows(db);
+        orphans.addAll(orphans(db));
 
         List<String> report = db.load(script);
 
@@ -127,9 +148,12 @@ class GeneratedUndoTests {
         if (live.equals(after)) {
             assertThat(repaired).as(where).isEqualTo(before);
         }
-        assertThat(db.rows("PRAGMA foreign_key_check"))
-                .as("%s, %s", where, mistake)
-                .isEmpty();
+        assertThat(orphans(db)).as("%s, %s", where, mistake).isSubsetOf(orphans);
+    }
+
+    /** SQLite itself leaves one if UPDATE OR REPLACE deletes the parent of the row that it is updating. */
+    private static List<List<Object>> orphans(UndoFixture db) {
+        return db.sql.rows("PRAGMA foreign_key_check");
     }
 
     /** Values written since must stay. The others are back, unless the row is listed. */
