@@ -138,7 +138,7 @@ final class TransactionWrites {
                     return runAndAwaitLeader(call, holder, action);
                 }
                 Failed failure = lastFailure(reply.results());
-                return failure == null ? notDone(call, write, reply) : failedAsWhole(write, failure);
+                return failure == null ? notDone(call, write, reply) : failedAsWhole(call, write, failure);
             } finally {
                 holder.close();
             }
@@ -257,7 +257,7 @@ final class TransactionWrites {
         List<StatementResult> results =
                 atomic ? trial : Collections.nCopies(write.statements().size(), cause);
         if (isHeavy && wasStopped(cause)) {
-            return new WriteOutcome.Answered(results); // running the statements one by one would only take longer
+            return cutShort(call, write, results); // running the statements one by one would only take longer
         }
         return !atomic && write.key() == null && (isHeavy || SqlErrors.isConstraint(cause.code()))
                 ? new WriteOutcome.RolledBack(cause, results.size())
@@ -274,15 +274,27 @@ final class TransactionWrites {
                         Deadline.in(call.options().timeout())));
     }
 
+    /** Returns the outcome of an attempt that was stopped. That says nothing about other attempts with its key. */
+    private WriteOutcome cutShort(RequestContext call, Command.Write write, List<StatementResult> results) {
+        return needsFinalResult(write) ? withoutEffect(call, write, results) : new WriteOutcome.Answered(results);
+    }
+
+    /** A client with a key takes any result as final. Only the driver knows which ones hold for just one attempt. */
+    private static boolean needsFinalResult(Command.Write write) {
+        IdempotencyKey key = write.key();
+        return key != null && !key.isOfDriver();
+    }
+
     /** Returns the outcome of a write that the leader has not run to its end. */
-    private static WriteOutcome notDone(RequestContext call, Command.Write write, TransactionReply trial) {
+    private WriteOutcome notDone(RequestContext call, Command.Write write, TransactionReply trial) {
         checkDiskSpace(trial);
         boolean timedOut = call.options().endsWork() && call.deadline().hasPassed();
-        int code = timedOut ? SqlErrors.TIMED_OUT : trial.errorCode();
+        int code = timedOut && !needsFinalResult(write) ? SqlErrors.TIMED_OUT : trial.errorCode();
         if (code == SqlErrors.NOT_DONE) {
-            throw new ReplicaException.Busy("nothing was done: " + trial.message() + ". Try again.");
+            boolean hasAdvice = trial.status() == Status.NOT_DONE;
+            throw new ReplicaException.Busy("nothing was done: " + trial.message() + (hasAdvice ? "" : ". Try again."));
         }
-        return failedAsWhole(write, new Failed(code, "nothing was done: " + trial.message()));
+        return failedAsWhole(call, write, new Failed(code, "nothing was done: " + trial.message()));
     }
 
     private static void checkDiskSpace(TransactionReply reply) {
@@ -292,9 +304,9 @@ final class TransactionWrites {
     }
 
     /** Returns the outcome of a write of which no statement has run. */
-    private static WriteOutcome failedAsWhole(Command.Write write, Failed failure) {
-        return new WriteOutcome.Answered(Collections.nCopies(
-                write.mode() == Mode.EACH ? write.statements().size() : 1, failure));
+    private WriteOutcome failedAsWhole(RequestContext call, Command.Write write, Failed failure) {
+        int results = write.mode() == Mode.EACH ? write.statements().size() : 1;
+        return cutShort(call, write, Collections.nCopies(results, failure));
     }
 
     static @Nullable Failed lastFailure(List<StatementResult> results) {

@@ -17,6 +17,8 @@ public record IdempotencyKey(String text, String requestHash) {
     /** The maximum length of the text, in UTF-8 bytes. */
     static final int MAX_BYTES = 255;
 
+    private static final String OF_DRIVERS = "jdbc:";
+
     private static final int HASH_BYTES = 16;
 
     /** The request hash of a transaction's key, as it is logged and stored. That of a write is never empty. */
@@ -66,6 +68,11 @@ public record IdempotencyKey(String text, String requestHash) {
     /** Whether this key comes from {@link #ofCommit} or {@link #ofTransaction}, and so identifies no statements. */
     public boolean isOfTransaction() {
         return requestHash.equals(NO_REQUEST);
+    }
+
+    /** Whether a driver chose it. Such a key lives for ten minutes, whatever the cluster's settings say. */
+    public boolean isOfDriver() {
+        return text.startsWith(OF_DRIVERS);
     }
 
     /** Returns the key for one entry of a request that takes several entries. Entry 0 uses this key itself. */

@@ -24,8 +24,8 @@ import org.springframework.util.StringUtils;
  *
  * <p>There are two kinds of keys. A key that a client chose lives as long as the cluster's settings say. A short-lived
  * key is looked up within minutes or never. It belongs either to an interactive transaction, whose session uses it to
- * find the outcome of a COMMIT whose answer was lost, or to a driver, in which case it begins with {@value
- * #OF_DRIVERS}. Short-lived keys are numerous, so they have their own table and don't evict clients' keys.
+ * find the outcome of a COMMIT whose answer was lost, or {@linkplain IdempotencyKey#isOfDriver to a driver}.
+ * Short-lived keys are numerous, so they have their own table and don't evict clients' keys.
  *
  * <p>A missing key either never existed or was forgotten: {@link #remembersSince} tells which.
  *
@@ -33,9 +33,6 @@ import org.springframework.util.StringUtils;
  * gaps, and the lowest number is forgotten first. Used on the apply thread.
  */
 public final class IdempotencyStore {
-
-    /** The prefix of drivers' keys. They live for ten minutes, whatever the cluster's settings say. */
-    public static final String OF_DRIVERS = "jdbc:";
 
     /** How long a short-lived key is remembered, unless there are too many. */
     public static final long SHORT_LIFETIME_MILLIS = 600_000;
@@ -85,7 +82,7 @@ public final class IdempotencyStore {
             if (key.isOfTransaction()) {
                 return hasShortLived ? SHORT_LIVED_OR_TRANSACTIONS : TRANSACTIONS;
             }
-            return hasShortLived && key.text().startsWith(OF_DRIVERS) ? SHORT_LIVED_OR_CLIENTS : CLIENTS;
+            return hasShortLived && key.isOfDriver() ? SHORT_LIVED_OR_CLIENTS : CLIENTS;
         }
     }
 

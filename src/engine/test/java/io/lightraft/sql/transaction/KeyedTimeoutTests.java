@@ -1,0 +1,115 @@
+package io.lightraft.sql.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.lightraft.node.api.ReplicaException;
+import io.lightraft.sql.Session;
+import io.lightraft.sql.api.WriteOptions;
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.Statement;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A write with an idempotency key has one result. An attempt that times out gets that result, or is told to retry. */
+class KeyedTimeoutTests {
+
+    private static final Duration SHORT = Duration.ofMillis(300);
+    private static final Duration LONG = Duration.ofMinutes(1);
+    private static final String TIMED_OUT = Answer.FAILED + SqlErrors.TIMED_OUT;
+
+    private static final String NUMBERS = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n";
+    private static final String HEAVY = "UPDATE t SET v = v + (" + NUMBERS + " LIMIT 200000) SELECT min(i) FROM n)";
+    private static final String ENDLESS = "UPDATE t SET v = (" + NUMBERS + ") SELECT max(i) FROM n)";
+
+    private ScriptedLeader leader;
+
+    @BeforeEach
+    void open(@TempDir Path directory) {
+        leader = new ScriptedLeader(directory.resolve("leader.sqlite"));
+        leader.create("CREATE TABLE t AS SELECT 0 AS v");
+    }
+
+    @AfterEach
+    void close() {
+        leader.close();
+    }
+
+    private String write(Session session, String key, String sql, Duration timeout) {
+        Answer answer = new Answer();
+        WriteOptions options = new WriteOptions(true, timeout, /* endsWork= */ true, key);
+        try {
+            leader.database.execute(session, List.of(Statement.of(sql)), options, answer);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return answer.toString();
+    }
+
+    private String write(String key, String sql, Duration timeout) {
+        return write(new Session(), key, sql, timeout);
+    }
+
+    /** Retries as the manual says, since a busy machine may use up a short timeout before the write runs. */
+    private static String retrying(Callable<String> write) {
+        return await().atMost(LONG)
+                .ignoreExceptionsInstanceOf(ReplicaException.class)
+                .until(write, answer -> true);
+    }
+
+    @Test
+    void aWriteThatGotNoTurnIsToldToRetry() {
+        leader.log.pauseLocks(true);
+        assertThatThrownBy(() -> write("k", HEAVY, SHORT)).isInstanceOf(ReplicaException.class);
+        leader.log.pauseLocks(false);
+
+        assertThat(write("k", HEAVY, LONG)).startsWith("changed 1");
+        assertThat(leader.client().rows("SELECT v FROM t")).isEqualTo("1");
+    }
+
+    /** The driver knows that a timeout says nothing about earlier attempts, and its caller expects one. */
+    @Test
+    void theDriverHearsOfTheTimeout() {
+        leader.log.pauseLocks(true);
+
+        assertThat(retrying(() -> write("jdbc:k", HEAVY, SHORT))).startsWith(TIMED_OUT);
+    }
+
+    @Test
+    void aWriteThatRanTooLongKeepsThatResult() {
+        leader.time.stop();
+        CompletableFuture<String> first = CompletableFuture.supplyAsync(() -> write("k", ENDLESS, LONG));
+        await().atMost(LONG).until(leader.server.stats()::isLocked);
+        leader.time.advance(LONG.plusSeconds(1));
+        leader.server.endOverdue();
+        assertThat(first).succeedsWithin(LONG).asString().startsWith(TIMED_OUT);
+
+        assertThat(CompletableFuture.supplyAsync(() -> write("k", ENDLESS, LONG)))
+                .succeedsWithin(LONG)
+                .isEqualTo(first.join());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ALTER TABLE t ADD COLUMN w", "CREATE INDEX i ON t(v)", "UPDATE t SET v = v + 1"})
+    void aRepeatedWriteThatWaitsForAnotherTransactionInVainGetsTheFirstResult(String sql) {
+        Session session =
+                leader.client("SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL READ COMMITTED").session;
+        String first = write(session, "k", sql, LONG);
+        leader.client("BEGIN ISOLATION LEVEL READ COMMITTED", "UPDATE t SET v = 7");
+
+        assertThat(first).startsWith("changed");
+        assertThat(retrying(() -> write(session, "k", sql, SHORT))).isEqualTo(first);
+    }
+}
