@@ -25,6 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class HttpClientSql implements Sql {
 
     private static final JsonMapper JSON = new JsonMapper();
+    private static final String EXECUTE = "/db/execute?transaction";
     private static final int TRIES = 6;
     private static final long PAUSE_NANOS = 50_000_000;
 
@@ -46,13 +47,13 @@ final class HttpClientSql implements Sql {
     @Override
     public Reply write(String... statements) {
         if (hosts.size() == 1) {
-            return write(hosts.get(0), "", statements);
+            return write(hosts.get(0), withTimeout(EXECUTE), "", statements);
         }
         String key = UUID.randomUUID().toString();
         boolean mayBeDone = false;
         Reply reply = Reply.without(Fate.REFUSED, "never sent");
         for (int attempt = 0; attempt < TRIES; attempt++) {
-            reply = write(anyHost(), key, statements);
+            reply = write(anyHost(), withTimeout(EXECUTE), key, statements);
             if (reply.fate() == Fate.DONE || reply.fate() == Fate.FAILED) {
                 return reply;
             }
@@ -61,14 +62,17 @@ final class HttpClientSql implements Sql {
         return Reply.without(mayBeDone ? Fate.UNKNOWN : Fate.REFUSED, reply.text());
     }
 
-    /** Retries a write on any node until it succeeds or its SQL fails, and then sometimes sends it once more. */
+    /**
+     * Retries a write on any node until it succeeds or its SQL fails, and then sometimes sends it once more. It leaves the
+     * timeout to the node, as the previous release answers a client's own like a failure of the SQL.
+     */
     Reply writeUntilKnown(Runnable onSend, String... statements) {
         String key = UUID.randomUUID().toString();
         Reply reply = Reply.without(Fate.REFUSED, "never sent");
         boolean known = false;
         while (!known || random.nextInt(10) == 0) {
             onSend.run();
-            Reply again = write(anyHost(), key, statements);
+            Reply again = write(anyHost(), EXECUTE, key, statements);
             boolean answered = again.fate() == Fate.DONE || again.fate() == Fate.FAILED;
             if (known && answered && again.fate() != reply.fate()) {
                 throw new IllegalStateException("the same key had two answers: " + reply.text() + again.text());
@@ -82,8 +86,12 @@ final class HttpClientSql implements Sql {
         return reply;
     }
 
-    private Reply write(String host, String key, String... statements) {
-        HttpRequest.Builder request = request(host, "/db/execute?transaction&timeout=" + timeout.toMillis() + "ms")
+    private String withTimeout(String path) {
+        return path + "&timeout=" + timeout.toMillis() + "ms";
+    }
+
+    private Reply write(String host, String path, String key, String[] statements) {
+        HttpRequest.Builder request = request(host, path)
                 .header("Content-Type", "application/json")
                 .POST(BodyPublishers.ofString(JSON.writeValueAsString(statements)));
         if (!key.isEmpty()) {
