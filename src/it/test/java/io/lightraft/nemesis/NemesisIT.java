@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.lightraft.LongRunning;
 import io.lightraft.Seeds;
 import io.lightraft.linearizability.Result;
 import io.lightraft.linearizability.Verdict;
@@ -24,8 +23,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.opentest4j.TestAbortedException;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.util.FileSystemUtils;
 import tools.jackson.databind.JsonNode;
 
@@ -39,7 +40,7 @@ import tools.jackson.databind.JsonNode;
  */
 @Tag("thorough")
 @ResourceLock(Network.LOCK)
-@LongRunning
+@Isolated("Its clients keep all processors busy, and give up after three seconds")
 class NemesisIT {
 
     private static final String CONCURRENT = "begin=concurrent";
@@ -82,7 +83,11 @@ class NemesisIT {
         } catch (TestAbortedException skipped) {
             throw skipped;
         } catch (Throwable failure) {
-            throw new AssertionError("seed " + seed + ", logs in " + directory + ", again with: " + command, failure);
+            String cause = NestedExceptionUtils.getMostSpecificCause(failure).toString();
+            throw new AssertionError(
+                    "%.300s; the log ends with %s; logs in %s, again with: %s"
+                            .formatted(cause, log.getLast(), directory, command),
+                    failure);
         } finally {
             Files.write(directory.resolve("nemesis.log"), log);
         }
@@ -92,8 +97,8 @@ class NemesisIT {
             throws Exception {
         cluster.startAll();
         cluster.awaitReady();
-        Sql anywhere = cluster.httpAnywhere(new Random(random.nextLong()));
-        schema().forEach(statement -> untilDone(() -> anywhere.write(statement).fate() == Sql.Fate.DONE));
+        HttpClientSql anywhere = cluster.httpAnywhere(new Random(random.nextLong()));
+        schema().forEach(statement -> writeOnce(anywhere, statement));
         Clients clients = new Clients(workloads, EPOCH_MILLIS, epochs);
         Counting counting = new Counting();
         FreshReads fresh = new FreshReads();
@@ -170,6 +175,14 @@ class NemesisIT {
         log.add(transfers);
         report(nemesis.counts(), faults.killedByForce());
         assertThat(complaints(cluster)).as("warnings and errors of the nodes").isEmpty();
+    }
+
+    /** Keeps one key for all attempts, as one whose answer came too late may have been applied. */
+    private static void writeOnce(HttpClientSql sql, String statement) {
+        Sql.Reply reply = await().atMost(TIMEOUT)
+                .pollDelay(Duration.ZERO)
+                .until(() -> sql.writeUntilKnown(() -> {}, statement), known -> true);
+        assertThat(reply.fate()).as("%s: %s", statement, reply.text()).isEqualTo(Sql.Fate.DONE);
     }
 
     private List<String> schema() {

@@ -30,12 +30,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 
 /**
  * Runs nodes of the last release and of this one side by side, while the drivers of both, and HTTP clients with
  * idempotency keys, transfer money. After each step, every kind of client must commit again.
  */
+@Isolated("Its clients keep all processors busy, so beside other tests a node takes minutes to start")
 abstract class UpgradeTestSupport {
 
     private static final int CLIENTS_OF_A_KIND = 2;
