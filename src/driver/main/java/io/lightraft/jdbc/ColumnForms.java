@@ -268,9 +268,10 @@ final class ColumnForms {
         // As a double, 2.675f is 2.67499995.
         boolean keepsFloatDigits = given instanceof Float real
                 && Float.isFinite(real)
-                && target.use() == ValueUse.STORED
+                && target.use() != ValueUse.COMPARED
                 && target.column().type().isDecimal();
-        Object converted = target.convert(keepsFloatDigits ? String.valueOf(given) : value, dateTimes, catalog);
+        Object meant = keepsFloatDigits ? Double.valueOf(String.valueOf(given)) : value;
+        Object converted = target.convert(meant, dateTimes, catalog);
         boolean isDecimalText = argument.kind() == Kind.DECIMAL && converted instanceof String;
         if (isDecimalText
                 && target.column().type().isNumber()

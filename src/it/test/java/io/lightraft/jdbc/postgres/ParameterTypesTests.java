@@ -197,6 +197,22 @@ class ParameterTypesTests {
     }
 
     @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "?",
+                "coalesce(?, total)",
+                "least(?, 5)",
+                "CASE WHEN n > 0 THEN ? ELSE total END",
+                "(SELECT ?)",
+                "given.x FROM (VALUES (?)) given(x)"
+            })
+    void aFloatGainsNoDigitsOnItsWayToADecimalColumn(String source) throws SQLException {
+        String sql = "UPDATE sale SET total = " + source + " RETURNING total";
+
+        assertThat(answer(lightraft, sql, 0.1f)).isEqualTo(answer(postgres, sql, 0.1f));
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"SELECT CAST(? AS bytea)", "SELECT ?::bytea", "SELECT CAST(? AS bytea) = ?"})
     void bytesSurviveTheirCast(String sql) throws SQLException {
         byte[] value = {1, -1};
