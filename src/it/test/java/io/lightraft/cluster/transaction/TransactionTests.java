@@ -332,11 +332,12 @@ class TransactionTests {
                 throw new AssertionError(e);
             }
         });
-        for (int i = 0; i < 5; i++) {
-            update(a, "v + 1", 2);
-            await().pollDelay(Duration.ofMillis(900)).until(() -> true);
-        }
-        assertThat(waiting.get(5, TimeUnit.SECONDS)).contains("busy", "Nothing was done");
+        // An idle holder would have to give way.
+        await().atMost(LocalCluster.TIMEOUT).pollDelay(Duration.ZERO).until(() -> {
+            update(a, "25", 2);
+            return waiting.isDone();
+        });
+        assertThat(waiting.join()).contains("busy", "Nothing was done");
         assertThat(a.ask("COMMIT")).isEqualTo("OK\n");
         assertThat(values(b)).isEqualTo("10,25");
     }
