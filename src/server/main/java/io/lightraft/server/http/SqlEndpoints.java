@@ -211,6 +211,9 @@ final class SqlEndpoints {
             error = new Failed(SqlErrors.OUTCOME_UNKNOWN, Replies.message(e));
         } catch (RuntimeException | OutOfMemoryError e) { // for example from a long result, after the commit
             log.error("A write failed unexpectedly", e);
+            if (key != null && !response.isCommitted()) {
+                throw ReplicaException.OutcomeUnknown.withKey();
+            }
             error = new Failed(SqlErrors.OUTCOME_UNKNOWN, "outcome unknown: " + Replies.message(e));
         }
         if (error != null) {

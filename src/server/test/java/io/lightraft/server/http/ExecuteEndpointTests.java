@@ -93,6 +93,17 @@ class ExecuteEndpointTests extends HttpApiTestBase {
     }
 
     @Test
+    void asksForAWriteWithAKeyToBeSentAgainAfterAnUnexpectedFailure() throws IOException {
+        node.failNextProposal(new IllegalStateException("a bug"));
+
+        RawHttp.Reply reply =
+                http.send("POST /db/execute HTTP/1.1", "Idempotency-Key: k\r\n", "[\"CREATE TABLE t(a)\"]");
+
+        assertThat(reply.status()).isEqualTo(503);
+        assertThat(reply.body()).startsWith("outcome unknown").contains("same key");
+    }
+
+    @Test
     void returnsRowsOfReturning() throws IOException {
         assertThat(execute("[\"CREATE TABLE t(a INTEGER)\", \"INSERT INTO t VALUES(3) RETURNING a\"]"))
                 .endsWith("{\"columns\":[\"a\"],\"types\":[\"integer\"],\"values\":[[3]]}]}");
