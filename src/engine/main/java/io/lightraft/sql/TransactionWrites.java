@@ -266,6 +266,10 @@ final class TransactionWrites {
 
     /** With a key the log decides, as the write may have found nothing to do because it was applied before. */
     private WriteOutcome withoutEffect(RequestContext call, Command.Write write, List<StatementResult> results) {
+        Failed last = lastFailure(results);
+        if (needsFinalResult(write) && last != null && SqlErrors.primary(last.code()) == SqlErrors.BUSY) {
+            throw new ReplicaException.Busy(last.message()); // clients retry this, so the key must not keep it
+        }
         IdempotencyKey key = write.key();
         return key == null
                 ? new WriteOutcome.Answered(results)

@@ -30,6 +30,7 @@ class KeyedTimeoutTests {
     private static final Duration LONG = Duration.ofMinutes(1);
     private static final String TIMED_OUT = Answer.FAILED + SqlErrors.TIMED_OUT;
 
+    private static final String READ_COMMITTED = "ISOLATION LEVEL READ COMMITTED";
     private static final String NUMBERS = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n";
     private static final String HEAVY = "UPDATE t SET v = v + (" + NUMBERS + " LIMIT 200000) SELECT min(i) FROM n)";
     private static final String ENDLESS = "UPDATE t SET v = (" + NUMBERS + ") SELECT max(i) FROM n)";
@@ -102,14 +103,19 @@ class KeyedTimeoutTests {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ALTER TABLE t ADD COLUMN w", "CREATE INDEX i ON t(v)", "UPDATE t SET v = v + 1"})
-    void aRepeatedWriteThatWaitsForAnotherTransactionInVainGetsTheFirstResult(String sql) {
-        Session session =
-                leader.client("SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL READ COMMITTED").session;
+    @ValueSource(strings = {"ALTER TABLE t ADD COLUMN w", "UPDATE t SET v = v + 1"})
+    void aWriteThatWaitsForAnotherTransactionInVainIsToldToRetry(String sql) {
+        Session session = leader.client("SET SESSION CHARACTERISTICS AS TRANSACTION " + READ_COMMITTED).session;
+        Client holder = leader.client("BEGIN " + READ_COMMITTED, "UPDATE t SET v = 7");
+        assertThatThrownBy(() -> write(session, "k", sql, SHORT)).isInstanceOf(ReplicaException.class);
+        holder.run("ROLLBACK");
         String first = write(session, "k", sql, LONG);
-        leader.client("BEGIN ISOLATION LEVEL READ COMMITTED", "UPDATE t SET v = 7");
-
         assertThat(first).startsWith("changed");
-        assertThat(retrying(() -> write(session, "k", sql, SHORT))).isEqualTo(first);
+
+        holder.run("BEGIN " + READ_COMMITTED, "UPDATE t SET v = 7");
+        assertThatThrownBy(() -> write(session, "k", sql, SHORT)).isInstanceOf(ReplicaException.class);
+        holder.run("ROLLBACK");
+
+        assertThat(write(session, "k", sql, LONG)).isEqualTo(first);
     }
 }
