@@ -3,6 +3,7 @@ package io.lightraft.sql;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.command.ErrorCode;
+import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.plan.Situation;
@@ -142,6 +143,11 @@ final class PlanRunner {
             @Override
             public ParsedStatement checked(ParsedStatement statement) throws IOException {
                 return checks.checked(call, statement);
+            }
+
+            @Override
+            public boolean hasRun(IdempotencyKey key) throws IOException {
+                return reads.hasRun(call, key);
             }
 
             @Override

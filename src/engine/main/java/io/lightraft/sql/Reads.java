@@ -11,15 +11,18 @@ import io.lightraft.sql.apply.PendingWrites;
 import io.lightraft.sql.command.Column;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.Command.Mode;
+import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.plan.Step;
+import io.lightraft.sql.table.IdempotencyStore;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.transaction.FollowerLag;
 import io.lightraft.sql.transaction.connection.UnseenWrites;
+import io.lightraft.sql.transaction.protocol.WriteOutcome;
 import io.lightraft.sql.watchdog.OpenSnapshot;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -211,6 +214,16 @@ final class Reads {
     /** Waits until this node has applied every write that was acknowledged before. */
     void awaitAllWrites(Deadline deadline) {
         await(replicator.readIndex(deadline.remaining()), deadline);
+    }
+
+    /** Whether the log has run the request that this key stands for, and not another one with the same text. */
+    boolean hasRun(RequestContext call, IdempotencyKey key) throws IOException {
+        awaitAllWrites(call.deadline());
+        RequestContext own = RequestContext.ofNode(call.deadline().remaining(), work);
+        return readers.read(own, reader -> Optional.ofNullable(IdempotencyStore.find(reader.connection, key)))
+                .map(WriteOutcome::of)
+                .filter(outcome -> !(outcome instanceof WriteOutcome.KeyReused))
+                .isPresent();
     }
 
     /** Returns why SQLite rejects a statement that names no table, if it does. */

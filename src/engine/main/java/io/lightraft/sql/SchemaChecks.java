@@ -60,6 +60,9 @@ final class SchemaChecks {
 
     /** Checks a statement against this node's schema. Returns it unchanged, or a refused copy with the reason. */
     ParsedStatement checked(RequestContext call, ParsedStatement statement) throws IOException {
+        if (statement.kind() == SqlText.Kind.REFUSED) {
+            return statement;
+        }
         Known known = known();
         Verdict verdict = verdict(known, call.session(), statement.text());
         boolean inTransaction = call.session().isInTransaction();

@@ -147,6 +147,33 @@ class RepeatedRequestsTests {
                 .allMatch(line -> line.startsWith("failed " + SqlErrors.RESULT_NOT_KEPT));
     }
 
+    @Test
+    void aCopyThatWouldNowBeRefusedHearsThatTheFirstHasRun() throws IOException {
+        run("CREATE TABLE doc_content(body)");
+        String[] migration = {"DROP TABLE doc_content", "CREATE VIRTUAL TABLE doc USING fts5(body)"};
+        assertThat(request(new Session(), "k", migration)).noneMatch(line -> line.contains("failed"));
+
+        assertThat(request(new Session(), "k", migration))
+                .singleElement()
+                .asString()
+                .startsWith("failed " + SqlErrors.RESULT_NOT_KEPT);
+        assertThat(request(new Session(), "k", migration[0]))
+                .singleElement()
+                .asString()
+                .startsWith("failed " + SqlErrors.REFUSED);
+    }
+
+    @Test
+    void aRefusalLeavesTheKeyUnused() throws IOException {
+        run("CREATE VIRTUAL TABLE doc USING fts5(body)");
+        assertThat(request(new Session(), "k", "DELETE FROM doc_content"))
+                .singleElement()
+                .asString()
+                .startsWith("failed " + SqlErrors.REFUSED);
+
+        assertThat(request(new Session(), "k", "INSERT INTO t(v) VALUES(1)")).contains("changed 1 1");
+    }
+
     /** Each node answers these statements differently, so their results can't be stored with the key. */
     @Test
     void whatOnlyOneNodeAnswersIsRefused() {

@@ -122,7 +122,13 @@ public final class StatementPlan {
                         + " those separately.");
             }
             refused = firstRefused(checked, atomic);
-            if (!atomic && refused != null) {
+            // The schema or a limit may have changed since an earlier attempt, even through that attempt.
+            if (refused != null && key != null && now.hasRun(key)) {
+                refused = refused.refused(
+                        SqlErrors.RESULT_NOT_KEPT,
+                        "this write came before with the same idempotency key and was not repeated; its result is not"
+                                + " available, as it would be refused now");
+            } else if (!atomic && refused != null) {
                 throw new ReplicaException.Rejected(refused.text().refusal());
             }
         } else {

@@ -84,6 +84,11 @@ class StatementPlanTests {
         }
 
         @Override
+        public boolean hasRun(IdempotencyKey key) {
+            return false;
+        }
+
+        @Override
         public boolean needsOwnStep(ParsedStatement statement) {
             return !open && statement.dropsTable();
         }
