@@ -30,7 +30,8 @@ public final class SimulationTally {
         ONLY_COPIES_LOST
     }
 
-    private static final int FEWEST_EPISODES = 10;
+    /** Among fewer, a rare kind of event is often missing by chance. */
+    private static final int FEWEST_EPISODES = 200;
 
     private final Map<Kind, Long> counts = new EnumMap<>(Kind.class);
 
@@ -47,8 +48,7 @@ public final class SimulationTally {
     }
 
     /**
-     * Fails if the episodes hardly reach what they are meant to test. A few episodes, as when a seed is run again, are
-     * not judged.
+     * Fails if the episodes hardly reach what they are meant to test. A short run is not judged.
      *
      * @param least how often each kind must happen in an average episode; the total is rounded down. Keep it far below
      *     the usual rate, as any change to the nodes gives each seed another course
