@@ -49,9 +49,9 @@ class RepeatedKeysAsOnPostgresTests {
 
     @Test
     void anUpsertFailsIfAndOnlyIfItHasAKeyTwice(@TempDir Path directory) throws Exception {
+        SourceServer server = SourceServer.postgres(directory);
         try (OneNode node = OneNode.shared();
-                Connection postgres = DriverManager.getConnection(
-                        SourceServer.postgres(directory).newDatabase());
+                Connection postgres = DriverManager.getConnection(server.newDatabase());
                 Connection lightraft = node.connect("?compatibility=postgresql-15")) {
             for (int table = 0; table < KEYS.size(); table++) {
                 Key key = KEYS.get(table);
@@ -69,6 +69,8 @@ class RepeatedKeysAsOnPostgresTests {
                     }
                 }
             }
+        } finally {
+            server.stop();
         }
     }
 

@@ -44,9 +44,9 @@ class StarsAsOnPostgresTests {
 
     @Test
     void generatedJoinsGiveTheSameColumnsAndRows(@TempDir Path directory) throws Exception {
+        SourceServer server = SourceServer.postgres(directory);
         try (OneNode node = OneNode.shared();
-                Connection postgres = DriverManager.getConnection(
-                        SourceServer.postgres(directory).newDatabase());
+                Connection postgres = DriverManager.getConnection(server.newDatabase());
                 Connection lightraft = node.connect("?compatibility=postgresql-15");
                 Statement theirs = postgres.createStatement();
                 Statement ours = lightraft.createStatement()) {
@@ -59,6 +59,8 @@ class StarsAsOnPostgresTests {
                     assertThat(rows(ours, query)).as("seed %d: %s", seed, query).isEqualTo(rows(theirs, query));
                 }
             }
+        } finally {
+            server.stop();
         }
     }
 
