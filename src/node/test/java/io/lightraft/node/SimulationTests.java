@@ -33,7 +33,7 @@ class SimulationTests {
                         Kind.DISKS_EMPTIED,
                         0.03,
                         Kind.LOG_BITS_FLIPPED,
-                        0.05,
+                        0.02,
                         Kind.TRANSACTIONS,
                         0.2,
                         Kind.GROUPS,

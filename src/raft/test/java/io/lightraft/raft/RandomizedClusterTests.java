@@ -100,6 +100,10 @@ class RandomizedClusterTests {
         }
         cluster.settle();
         cluster.tickAll(100);
+        // Without pre-votes, nodes with stale logs can spoil many elections in a row.
+        for (int round = 0; round < 20 && cluster.raft(1).leaderId() == 0; round++) {
+            cluster.tickAll(50);
+        }
         // Lost snapshots have not been reported yet.
         for (TestNode node : cluster.nodes()) {
             for (TestNode peer : cluster.nodes()) {
