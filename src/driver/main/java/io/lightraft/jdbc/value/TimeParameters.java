@@ -91,7 +91,7 @@ public record TimeParameters(DateTimes dateTimes) {
         if (given instanceof TimeByColumn both) {
             return besideDates(both.earlier());
         }
-        if (isInstant(given)) {
+        if (isInstant(given) || given instanceof LocalDateTime) {
             return convert(given, DeclaredType.of("TIMESTAMP"), TimeKind.WALL_TIME);
         }
         return CalendarTime.unwrap(given) instanceof Date

@@ -91,6 +91,16 @@ class UnusualTimesTests {
     }
 
     @Test
+    void aLocalTimeIsRoundedToMicrosecondsBeforeItMeetsADate() throws SQLException {
+        LocalDateTime almostMidnight = LocalDateTime.parse("2024-07-01T23:59:59.999999999");
+
+        assertThat(rows("INSERT INTO t(id, day) VALUES (1, ?) RETURNING day::text", almostMidnight))
+                .isEqualTo("2024-07-02");
+        assertThat(rows("SELECT id FROM t WHERE day = ?", almostMidnight)).isEqualTo("1");
+        assertThat(rows("SELECT ?::date::text", almostMidnight)).isEqualTo("2024-07-02");
+    }
+
+    @Test
     void aDateIsItsMidnightInAUnionWithAParameter() throws SQLException {
         run("INSERT INTO t(id, day) VALUES (1, '2026-03-02')");
 
