@@ -83,7 +83,8 @@ final class TextFunctions {
     }
 
     static void substring(Invocation call) throws SQLException {
-        Optional<String> pattern = call.value(1).text().filter(text -> !Casts.isNumber(text));
+        requirePositionsOrLiterals(call);
+        Optional<String> pattern = call.value(1).text().filter(text -> call.count() == 2 || !Casts.isNumber(text));
         if (pattern.isPresent() && call.count() == 2) { // it gives the first group, if there is one
             boolean hasGroup = GROUP.matcher(pattern.get()).find();
             String whole = "(?s)^.*?(" + (hasGroup ? "?:" : "") + RegularExpressions.translate(pattern.get()) + ").*";
@@ -106,6 +107,18 @@ final class TextFunctions {
                             : "substr($1, max($2, 1), max($3 + min($2, 1) - 1, 0))");
         } else {
             substr(call);
+        }
+    }
+
+    /** PostgreSQL takes any text for a pattern, where SQLite would read it as position 0. */
+    private static void requirePositionsOrLiterals(Invocation call) throws SQLException {
+        for (int i = 1; i < call.count(); i++) {
+            Value value = call.value(i);
+            if (call.argument(i).bare() instanceof Expression.Parameter parameter) {
+                call.expressions().context.expects(parameter, DataType.INTEGER);
+            } else if (value.text().isEmpty() && value.type().is(Kind.TEXT)) {
+                throw call.refusal("Write regexp_substr(text, pattern), or cast the position to an integer.");
+            }
         }
     }
 

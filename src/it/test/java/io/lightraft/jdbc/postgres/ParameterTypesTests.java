@@ -186,6 +186,20 @@ class ParameterTypesTests {
     }
 
     @Test
+    void aPatternOfSubstringIsNeverTakenForAPosition() throws SQLException {
+        String digit = "SELECT substring('a1b2c' FROM '2')";
+        assertThat(answer(lightraft, digit + " || ?", "")).isEqualTo(answer(postgres, digit + " || ?", ""));
+        String position = "SELECT substring('a1b2c' FROM ?)";
+        assertThat(answer(lightraft, position, 2)).isEqualTo(answer(postgres, position, 2));
+
+        assertThatThrownBy(() -> answer(lightraft, position, "[0-9]")).hasMessageContaining("[0-9]");
+        for (String rest : List.of("FROM n::text", "FROM n::text FOR 2", "FROM 1 FOR n::text", ", lower(?)")) {
+            assertThatThrownBy(() -> answer(lightraft, "SELECT substring('a100' " + rest + "), ? FROM sale", "a"))
+                    .hasMessageContaining("regexp_substr");
+        }
+    }
+
+    @Test
     void aParameterWithSeveralUsesIsNotCastToBytes() {
         assertThatThrownBy(() -> answer(lightraft, "SELECT ?1::bytea, ?1", "ab"))
                 .hasMessageContaining("used more than once");
