@@ -36,6 +36,7 @@ public record TimeResults(DateTimes dateTimes, DeclaredType type) {
             new DateTimeFormatterBuilder().appendOffset("+HH:mm:ss", "+00").toFormatter(Locale.ROOT);
 
     private static final TimeZone UTC = TimeZone.getTimeZone("UTC");
+    private static final LocalDateTime END_OF_DAY = LocalDate.EPOCH.plusDays(1).atStartOfDay();
     private static final int DATE_LENGTH = 10;
 
     /** From this year on, a {@link Calendar} counts days as {@code java.time} does. */
@@ -73,6 +74,14 @@ public record TimeResults(DateTimes dateTimes, DeclaredType type) {
         return holds(Holds.INSTANT, value) && type.timeKind().isDeclared();
     }
 
+    /** Whether it is the {@code time} 24:00, which is stored as the last nanosecond of the day. */
+    private boolean isEndOfDay(@Nullable Object value) throws SQLException {
+        return value != null
+                && holds(Holds.WALL_TIME, value)
+                && type.isTime()
+                && LocalTime.MAX.equals(localTime(value));
+    }
+
     /** Returns an instant as the session sees it, or a time with its own offset. */
     private OffsetDateTime shown(Object value) throws SQLException {
         DateTimes.DateTimeText text = DateTimes.parse(value);
@@ -106,6 +115,8 @@ public record TimeResults(DateTimes dateTimes, DeclaredType type) {
             return new Timestamp(infinity(value));
         } else if (value != null && isDeclaredInstant(value)) {
             return legacy(shown(value));
+        } else if (isEndOfDay(value)) {
+            return CalendarTime.showing(END_OF_DAY, CalendarTime.zoneOf(calendar));
         } else if (value != null && (holds(Holds.WALL_TIME, value) || isDate(value))) {
             return CalendarTime.showing(DateTimes.parse(value).local(), CalendarTime.zoneOf(calendar));
         }
@@ -128,9 +139,8 @@ public record TimeResults(DateTimes dateTimes, DeclaredType type) {
     }
 
     public @Nullable Time time(@Nullable Object value, @Nullable Calendar calendar) throws SQLException {
-        if (value != null && holds(Holds.WALL_TIME, value) && type.isTime() && LocalTime.MAX.equals(localTime(value))) {
-            LocalDateTime endOfDay = LocalDate.EPOCH.plusDays(1).atStartOfDay();
-            return new Time(CalendarTime.showing(endOfDay, CalendarTime.zoneOf(calendar))
+        if (isEndOfDay(value)) {
+            return new Time(CalendarTime.showing(END_OF_DAY, CalendarTime.zoneOf(calendar))
                     .getTime());
         } else if (value != null && holds(Holds.WALL_TIME, value) && !type.isTime()) {
             return timeOfDay(DateTimes.parse(value).local(), CalendarTime.zoneOf(calendar));
