@@ -60,11 +60,10 @@ public record TimeParameters(DateTimes dateTimes) {
                 && endOfDate(text).isPresent()) {
             return endOfDate(text).flatMap(midnight -> convert(midnight, type, kind));
         } else if (type.isTime()) {
-            return kind.isDeclared() ? read(given).map(value -> time(asSent(given, value), kind)) : Optional.empty();
+            return kind.isDeclared() ? read(asSent(given)).map(value -> time(value, kind)) : Optional.empty();
         }
-        return read(given)
+        return read(type.isDate() || kind.isDeclared() ? asSent(given) : given)
                 .filter(Reading::hasDate)
-                .map(value -> type.isDate() || value.offset == null ? asSent(given, value) : value)
                 .map(value -> type.isDate() ? value.local.toLocalDate() : timestamp(value, kind));
     }
 
@@ -80,10 +79,21 @@ public record TimeParameters(DateTimes dateTimes) {
     }
 
     /** PostgreSQL's driver rounds a timestamp to microseconds, which may begin the next day, or another offset. */
-    private static Reading asSent(Object given, Reading value) {
-        return given instanceof String || !value.hasDate
-                ? value
-                : new Reading(TimeKind.toMicroseconds(value.local), value.offset, /* hasDate= */ true);
+    private static Object asSent(Object given) {
+        return switch (given) {
+            case LocalDateTime local when !isEndless(local.toInstant(ZoneOffset.UTC)) -> TimeKind.toMicroseconds(local);
+            case Instant instant when !isEndless(instant) -> toMicroseconds(instant);
+            case OffsetDateTime time -> asSent(time.toInstant());
+            case ZonedDateTime time -> asSent(time.toInstant());
+            case Timestamp time when !isEndless(time) -> Timestamp.from(toMicroseconds(time.toInstant()));
+            case CalendarTime time -> new CalendarTime((Date) asSent(time.value()), time.calendar());
+            default -> given;
+        };
+    }
+
+    private static Instant toMicroseconds(Instant instant) {
+        return TimeKind.toMicroseconds(LocalDateTime.ofInstant(instant, ZoneOffset.UTC))
+                .toInstant(ZoneOffset.UTC);
     }
 
     /** Returns a value that is compared with dates. Those of {@code java.time} keep their time of day. */

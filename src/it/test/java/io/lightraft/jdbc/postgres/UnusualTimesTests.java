@@ -101,6 +101,25 @@ class UnusualTimesTests {
     }
 
     @Test
+    void theEndOfTheDayIsTheNextMidnightAsATimestamp() throws SQLException {
+        run("INSERT INTO t(id, hour) VALUES (1, '24:00')");
+
+        try (var statement = connection.createStatement();
+                var row = statement.executeQuery("SELECT hour FROM t")) {
+            row.next();
+            assertThat(row.getTimestamp(1, tokyo).toInstant()).isEqualTo("1970-01-01T15:00:00Z");
+        }
+    }
+
+    @Test
+    void anInstantIsRoundedToMicrosecondsBeforeItIsShownInTheZone() throws SQLException {
+        OffsetDateTime beforeTheSkippedHour = OffsetDateTime.parse("2026-03-29T00:59:59.999999999Z");
+
+        assertThat(rows("INSERT INTO t(id, local) VALUES (1, ?) RETURNING local::text", beforeTheSkippedHour))
+                .isEqualTo("2026-03-29 03:00:00");
+    }
+
+    @Test
     void aDateIsItsMidnightInAUnionWithAParameter() throws SQLException {
         run("INSERT INTO t(id, day) VALUES (1, '2026-03-02')");
 
