@@ -43,6 +43,8 @@ final class Casts {
     private static final Pattern NUMBER = Pattern.compile(NUMBER_TEXT);
     private static final String UUID_TEXT = "(?i)[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}";
     private static final String TIME_TEXT = "([01]\\d|2[0-3]):[0-5]\\d(:[0-5]\\d(\\.\\d{1,3})?)?";
+    private static final String FINE_TIME_TEXT = TIME_TEXT.replace("{1,3}", "{1,6}");
+    private static final String END_OF_DAY_TEXT = "24:00(:00)?|23:59:59\\.9{9}";
     private static final String DATE_TEXT = "\\d{4}-\\d\\d-\\d\\d";
 
     private static final String INSTANT_TEXT =
@@ -349,7 +351,9 @@ final class Casts {
                         to,
                         zone.isPresent() ? isNoInstant(text) : isInvalid(text, to),
                         zone.map(offset -> readInstant(text, offset)).orElseGet(() -> read(text, to))));
-        if (to.is(Kind.INTEGER) && value.type().is(Kind.TEXT)) {
+        if (to.is(Kind.TIME, Kind.TIMESTAMP) && zone.isEmpty() && !times.staysPlain(checked.sql())) {
+            return value.let(text -> readMicroseconds(text, to));
+        } else if (to.is(Kind.INTEGER) && value.type().is(Kind.TEXT)) {
             return "CAST(" + checked.sql() + " AS INTEGER)"; // only a value of unknown type may be a fraction
         }
         return to.is(Kind.INTEGER) || to.size().hasScale()
@@ -399,6 +403,19 @@ final class Casts {
             case TIMESTAMP -> "strftime(" + Times.FORMAT + ", " + text + ")";
             default -> "CAST(" + text + (type.is(Kind.FLOAT) ? " AS REAL)" : " AS NUMERIC)");
         };
+    }
+
+    /** SQLite reads only milliseconds, so the further digits are appended. */
+    private static String readMicroseconds(String text, DataType type) {
+        int length = (type.is(Kind.TIME) ? "10:11:12.345" : "2026-12-22 10:11:12.345").length();
+        String value = read("substr(%s, 1, %d)".formatted(text, length), type)
+                + " || rtrim(substr(%s, %d), '0')".formatted(text, length + 1);
+        if (type.is(Kind.TIME)) {
+            String orEndOfDay = "iif(%s GLOB '24*', %s, %s)".formatted(text, TimeCasts.END_OF_DAY, value);
+            return checked(text, type, isNot(text, FINE_TIME_TEXT + "|" + END_OF_DAY_TEXT), orEndOfDay);
+        }
+        String isInvalid = NO_DAY.formatted(text) + " OR " + isNot(text, DATE_TEXT + "([ T]" + FINE_TIME_TEXT + ")?");
+        return checked(text, type, isInvalid, value);
     }
 
     private static String isNoInstant(String text) {

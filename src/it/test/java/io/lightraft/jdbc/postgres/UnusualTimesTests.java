@@ -260,6 +260,11 @@ class UnusualTimesTests {
             extract(hour FROM hour);                        24
             to_char(hour, 'HH24:MI:SS');                    24:00:00
             (local::time)::time(0);                         24:00:00
+            local::text::timestamp;                         2026-03-01 23:59:59.999956
+            local::text::timestamp(4);                      2026-03-02 00:00:00
+            local::time::text::time;                        23:59:59.999956
+            local::time::text::time(5);                     23:59:59.99996
+            hour::text::time;                               24:00:00
             local + interval '0.0005 seconds';              2026-03-02 00:00:00.000456
             local - interval '1 second' / 3;                2026-03-01 23:59:59.666623
             at + interval '1 month' + 0.0001 * interval '1 second'; 2026-04-02 00:00:00.000056+02
