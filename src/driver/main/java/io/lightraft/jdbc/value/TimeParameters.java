@@ -198,9 +198,10 @@ public record TimeParameters(DateTimes dateTimes) {
         } else if (given instanceof LocalTime time) {
             return Optional.of(new Reading(time.atDate(LocalDate.EPOCH), null, /* hasDate= */ false));
         } else if (given instanceof OffsetTime time) {
-            // PostgreSQL's driver rounds all other classes.
-            return Optional.of(
-                    Reading.of(time.truncatedTo(ChronoUnit.MICROS).atDate(LocalDate.EPOCH), /* hasDate= */ false));
+            // PostgreSQL's driver rounds this class only to 24:00.
+            boolean endsDay = TimeKind.INSTANT.round(time.toLocalTime()).equals(LocalTime.MAX);
+            OffsetTime sent = endsDay ? time : time.truncatedTo(ChronoUnit.MICROS);
+            return Optional.of(Reading.of(sent.atDate(LocalDate.EPOCH), /* hasDate= */ false));
         } else if (given instanceof LocalDate date) {
             return read(date.atStartOfDay());
         } else if (given instanceof LocalDateTime local) {

@@ -25,12 +25,15 @@ final class TimeSamples {
         return choices.get(random.nextInt(choices.size()));
     }
 
-    /** Returns an instant that is often near a change of the zone's clocks, or near its midnight. */
+    /** Returns an instant that is often near a change of the zone's clocks or its midnight, or rounds to one. */
     static Instant instant(Random random, ZoneId zone) {
         Instant any = Instant.ofEpochSecond(random.nextLong(FROM, UNTIL));
         ZoneOffsetTransition change = zone.getRules().nextTransition(any);
         Instant midnight = any.atZone(zone).toLocalDate().atStartOfDay(zone).toInstant();
         Instant near = oneOf(random, List.of(any, midnight, change == null ? midnight : change.getInstant()));
+        if (random.nextInt(4) == 0) {
+            return near.minusSeconds(random.nextInt(3) * 1800L).minusNanos(oneOf(random, List.of(1, 500, 501, 1000)));
+        }
         return near.plusSeconds(random.nextInt(-8, 9) * 900L - random.nextInt(2))
                 .plusNanos(NANOS[random.nextInt(NANOS.length)]);
     }

@@ -176,7 +176,9 @@ class TimeValuesAsOnPostgresTests {
 
     private static List<Given> values(Instant instant, TimeZone other, Random random) {
         long millis = instant.toEpochMilli();
-        OffsetDateTime offset = instant.atOffset(ZoneOffset.ofHours(random.nextInt(-11, 13)));
+        OffsetDateTime offset = random.nextBoolean()
+                ? instant.atOffset(ZoneOffset.ofHours(random.nextInt(-11, 13)))
+                : OffsetDateTime.ofInstant(instant, ZoneId.systemDefault());
         // Half an hour later, a clock may show a time that the zone skips.
         LocalDateTime local =
                 LocalDateTime.ofInstant(instant, ZoneId.systemDefault()).plusMinutes(30);

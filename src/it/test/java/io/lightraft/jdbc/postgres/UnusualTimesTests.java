@@ -13,6 +13,7 @@ import java.sql.Statement;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.OffsetTime;
 import java.util.Calendar;
@@ -109,6 +110,15 @@ class UnusualTimesTests {
             row.next();
             assertThat(row.getTimestamp(1, tokyo).toInstant()).isEqualTo("1970-01-01T15:00:00Z");
         }
+    }
+
+    @Test
+    void theLastHalfMicrosecondOfADayIsItsEndInATimeWithAnOffset() throws SQLException {
+        String insert = "INSERT INTO t(id, zoned) VALUES (?, ?) RETURNING zoned::text";
+
+        assertThat(rows(insert, 1, LocalTime.MAX)).startsWith("24:00:00+");
+        assertThat(rows(insert, 2, OffsetTime.parse("23:59:59.9999995+03:00"))).isEqualTo("24:00:00+03");
+        assertThat(rows(insert, 3, OffsetTime.parse("10:59:59.9999995+03:00"))).isEqualTo("10:59:59.999999+03");
     }
 
     @Test
