@@ -39,6 +39,7 @@ import tools.jackson.databind.JsonNode;
  * speed, and every fault hits the leader. All output is in {@code target/nemesis/SEED}.
  */
 @Tag("thorough")
+@Tag("all-processors")
 @ResourceLock(Network.LOCK)
 @Isolated("Its clients keep all processors busy, and give up after three seconds")
 class NemesisIT {
