@@ -115,7 +115,7 @@ final class TextFunctions {
         for (int i = 1; i < call.count(); i++) {
             Value value = call.value(i);
             if (call.argument(i).bare() instanceof Expression.Parameter parameter) {
-                call.expressions().context.expects(parameter, DataType.INTEGER);
+                call.expressions().context.expectsPosition(parameter);
             } else if (value.text().isEmpty() && value.type().is(Kind.TEXT)) {
                 throw call.refusal("Write regexp_substr(text, pattern), or cast the position to an integer.");
             }

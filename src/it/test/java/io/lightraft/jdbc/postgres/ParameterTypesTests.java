@@ -192,7 +192,9 @@ class ParameterTypesTests {
         String position = "SELECT substring('a1b2c' FROM ?)";
         assertThat(answer(lightraft, position, 2)).isEqualTo(answer(postgres, position, 2));
 
-        assertThatThrownBy(() -> answer(lightraft, position, "[0-9]")).hasMessageContaining("[0-9]");
+        for (String pattern : List.of("[0-9]", "2")) {
+            assertThatThrownBy(() -> answer(lightraft, position, pattern)).hasMessageContaining("regexp_substr");
+        }
         for (String rest : List.of("FROM n::text", "FROM n::text FOR 2", "FROM 1 FOR n::text", ", lower(?)")) {
             assertThatThrownBy(() -> answer(lightraft, "SELECT substring('a100' " + rest + "), ? FROM sale", "a"))
                     .hasMessageContaining("regexp_substr");
