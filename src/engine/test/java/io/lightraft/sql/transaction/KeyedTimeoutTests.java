@@ -13,9 +13,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,6 +34,8 @@ class KeyedTimeoutTests {
     private static final String NUMBERS = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n";
     private static final String HEAVY = "UPDATE t SET v = v + (" + NUMBERS + " LIMIT 200000) SELECT min(i) FROM n)";
     private static final String ENDLESS = "UPDATE t SET v = (" + NUMBERS + ") SELECT max(i) FROM n)";
+    private static final String WITHOUT_WAITING =
+            "UPDATE t SET v = v + 1 WHERE rowid IN (SELECT rowid FROM t FOR UPDATE NOWAIT)";
 
     private ScriptedLeader leader;
 
@@ -49,10 +51,13 @@ class KeyedTimeoutTests {
     }
 
     private String write(Session session, String key, String sql, Duration timeout) {
+        return send(session, new WriteOptions(true, timeout, /* endsWork= */ true, key), sql);
+    }
+
+    private String send(Session session, WriteOptions options, String... sql) {
         Answer answer = new Answer();
-        WriteOptions options = new WriteOptions(true, timeout, /* endsWork= */ true, key);
         try {
-            leader.database.execute(session, List.of(Statement.of(sql)), options, answer);
+            leader.database.execute(session, Stream.of(sql).map(Statement::of).toList(), options, answer);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -117,5 +122,30 @@ class KeyedTimeoutTests {
         holder.run("ROLLBACK");
 
         assertThat(write(session, "k", sql, LONG)).isEqualTo(first);
+    }
+
+    @Test
+    void aWriteThatDoesNotWaitForALockIsToldToRetry() {
+        Client holder = leader.client("BEGIN " + READ_COMMITTED, "UPDATE t SET v = 7");
+        assertThatThrownBy(() -> write("k", WITHOUT_WAITING, LONG)).isInstanceOf(ReplicaException.Busy.class);
+        holder.run("ROLLBACK");
+
+        assertThat(write("k", WITHOUT_WAITING, LONG)).startsWith("changed 1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aBatchThatMeetsALockDoesNothingAndIsToldToRetry(boolean meetsItFirst) {
+        leader.create("CREATE TABLE other(v)");
+        WriteOptions notAtomic = new WriteOptions(false, LONG, /* endsWork= */ true, "k");
+        String insert = "INSERT INTO other VALUES (1)";
+        String[] batch = meetsItFirst ? new String[] {WITHOUT_WAITING, insert} : new String[] {insert, WITHOUT_WAITING};
+        Client holder = leader.client("BEGIN " + READ_COMMITTED, "UPDATE t SET v = 7");
+        assertThatThrownBy(() -> send(new Session(), notAtomic, batch)).isInstanceOf(ReplicaException.Busy.class);
+        holder.run("ROLLBACK");
+
+        assertThat(send(new Session(), notAtomic, batch)).doesNotContain(Answer.FAILED);
+        assertThat(leader.client().rows("SELECT count(*) FROM other")).isEqualTo("1");
+        assertThat(leader.client().rows("SELECT v FROM t")).isEqualTo("1");
     }
 }
