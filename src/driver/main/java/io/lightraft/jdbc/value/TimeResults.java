@@ -74,12 +74,18 @@ public record TimeResults(DateTimes dateTimes, DeclaredType type) {
         return holds(Holds.INSTANT, value) && type.timeKind().isDeclared();
     }
 
-    /** Whether it is the {@code time} 24:00, which is stored as the last nanosecond of the day. */
-    private boolean isEndOfDay(@Nullable Object value) throws SQLException {
-        return value != null
-                && holds(Holds.WALL_TIME, value)
+    /** Whether it is the time 24:00, which is stored as the last nanosecond of the day. */
+    private boolean isEndOfDay(Object value) throws SQLException {
+        return (holds(Holds.WALL_TIME, value) || isDeclaredInstant(value))
                 && type.isTime()
                 && LocalTime.MAX.equals(localTime(value));
+    }
+
+    /** Returns 24:00 at the value's own offset, or else in the calendar's zone. */
+    private Timestamp endOfDay(Object value, @Nullable Calendar calendar) throws SQLException {
+        return isDeclaredInstant(value)
+                ? legacy(END_OF_DAY.atOffset(shown(value).getOffset()))
+                : CalendarTime.showing(END_OF_DAY, CalendarTime.zoneOf(calendar));
     }
 
     /** Returns an instant as the session sees it, or a time with its own offset. */
@@ -113,10 +119,10 @@ public record TimeResults(DateTimes dateTimes, DeclaredType type) {
     public @Nullable Timestamp timestamp(@Nullable Object value, @Nullable Calendar calendar) throws SQLException {
         if (isInfinite(value) && type.timeKind().isDeclared()) {
             return new Timestamp(infinity(value));
+        } else if (value != null && isEndOfDay(value)) {
+            return endOfDay(value, calendar);
         } else if (value != null && isDeclaredInstant(value)) {
             return legacy(shown(value));
-        } else if (isEndOfDay(value)) {
-            return CalendarTime.showing(END_OF_DAY, CalendarTime.zoneOf(calendar));
         } else if (value != null && (holds(Holds.WALL_TIME, value) || isDate(value))) {
             return CalendarTime.showing(DateTimes.parse(value).local(), CalendarTime.zoneOf(calendar));
         }
@@ -139,9 +145,8 @@ public record TimeResults(DateTimes dateTimes, DeclaredType type) {
     }
 
     public @Nullable Time time(@Nullable Object value, @Nullable Calendar calendar) throws SQLException {
-        if (isEndOfDay(value)) {
-            return new Time(CalendarTime.showing(END_OF_DAY, CalendarTime.zoneOf(calendar))
-                    .getTime());
+        if (value != null && isEndOfDay(value)) {
+            return new Time(endOfDay(value, calendar).getTime());
         } else if (value != null && holds(Holds.WALL_TIME, value) && !type.isTime()) {
             return timeOfDay(DateTimes.parse(value).local(), CalendarTime.zoneOf(calendar));
         } else if (value == null || !readsInstant(value, calendar)) {

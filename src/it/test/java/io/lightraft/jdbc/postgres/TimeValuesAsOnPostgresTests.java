@@ -16,6 +16,7 @@ import java.sql.Statement;
 import java.sql.Time;
 import java.sql.Timestamp;
 import java.sql.Types;
+import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -256,6 +257,8 @@ class TimeValuesAsOnPostgresTests {
             Instant instant =
                     date instanceof Timestamp exact ? exact.toInstant() : Instant.ofEpochMilli(date.getTime());
             return date.getClass().getSimpleName() + " " + instant;
+        } else if (value instanceof OffsetTime time && time.toLocalTime().equals(LocalTime.MAX)) {
+            return "24:00"; // PostgreSQL's driver loses its offset
         }
         return value instanceof Calendar calendar ? calendar.toInstant().toString() : String.valueOf(value);
     }
@@ -265,7 +268,8 @@ class TimeValuesAsOnPostgresTests {
         Object expected;
         try {
             expected = work.on(postgres);
-        } catch (SQLException | ArrayIndexOutOfBoundsException refused) { // the second is for getDate of a time
+        } catch (SQLException | ArrayIndexOutOfBoundsException | DateTimeException refused) {
+            // Its driver throws the last two for getDate of a time, and for an OffsetDateTime of 24:00.
             return false;
         }
         Object seen;

@@ -103,12 +103,16 @@ class UnusualTimesTests {
 
     @Test
     void theEndOfTheDayIsTheNextMidnightAsATimestamp() throws SQLException {
-        run("INSERT INTO t(id, hour) VALUES (1, '24:00')");
+        run("INSERT INTO t(id, hour, zoned) VALUES (1, '24:00', '23:59:59.9999999+03')");
 
         try (var statement = connection.createStatement();
-                var row = statement.executeQuery("SELECT hour FROM t")) {
+                var row = statement.executeQuery("SELECT hour, zoned FROM t")) {
             row.next();
             assertThat(row.getTimestamp(1, tokyo).toInstant()).isEqualTo("1970-01-01T15:00:00Z");
+            assertThat(row.getTimestamp(2, tokyo).toInstant()).isEqualTo("1970-01-01T21:00:00Z");
+            assertThat(row.getTime(2))
+                    .hasTime(Instant.parse("1970-01-01T21:00:00Z").toEpochMilli());
+            assertThat(row.getObject(2, OffsetTime.class)).hasToString("23:59:59.999999999+03:00");
         }
     }
 
