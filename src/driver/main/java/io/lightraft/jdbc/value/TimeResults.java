@@ -147,7 +147,7 @@ public record TimeResults(DateTimes dateTimes, DeclaredType type) {
     public @Nullable Time time(@Nullable Object value, @Nullable Calendar calendar) throws SQLException {
         if (value != null && isEndOfDay(value)) {
             return new Time(endOfDay(value, calendar).getTime());
-        } else if (value != null && holds(Holds.WALL_TIME, value) && !type.isTime()) {
+        } else if (value != null && ((holds(Holds.WALL_TIME, value) && !type.isTime()) || isDate(value))) {
             return timeOfDay(DateTimes.parse(value).local(), CalendarTime.zoneOf(calendar));
         } else if (value == null || !readsInstant(value, calendar)) {
             return dateTimes.time(value, calendar);

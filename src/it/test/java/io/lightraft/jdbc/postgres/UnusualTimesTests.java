@@ -117,6 +117,21 @@ class UnusualTimesTests {
     }
 
     @Test
+    void theTimeOfADateWhoseMidnightIsSkippedIsThatOfItsTimestamp() throws SQLException {
+        run("INSERT INTO t(id, day) VALUES (1, '2018-11-04')");
+        Calendar brazil = Calendar.getInstance(TimeZone.getTimeZone("America/Sao_Paulo"));
+
+        try (var statement = connection.createStatement();
+                var row = statement.executeQuery("SELECT day FROM t")) {
+            row.next();
+            assertThat(row.getTime(1, brazil))
+                    .hasTime(OffsetDateTime.parse("1970-01-01T01:00-03:00")
+                            .toInstant()
+                            .toEpochMilli());
+        }
+    }
+
+    @Test
     void theLastHalfMicrosecondOfADayIsItsEndInATimeWithAnOffset() throws SQLException {
         String insert = "INSERT INTO t(id, zoned) VALUES (?, ?) RETURNING zoned::text";
 
