@@ -168,6 +168,7 @@ final class DataStatement implements DialectRules, Expressions.Context {
         labels.foldAliases();
         for (Syntax node : tree.nodes()) {
             expressions.bind(node);
+            Aggregates.checkPlaces(binding, node);
             GroupingChecks.check(binding, node);
             if (node instanceof Cast cast && cast.value().bare() instanceof Parameter parameter) {
                 checkCast(parameter, types.of(cast));

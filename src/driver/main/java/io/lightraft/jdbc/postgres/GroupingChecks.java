@@ -7,11 +7,9 @@ import io.lightraft.jdbc.syntax.Expression.Collate;
 import io.lightraft.jdbc.syntax.Expression.Literal;
 import io.lightraft.jdbc.syntax.Expression.Reference;
 import io.lightraft.jdbc.syntax.Expression.Star;
-import io.lightraft.jdbc.syntax.Expression.Subquery;
 import io.lightraft.jdbc.syntax.Expression.Unary;
 import io.lightraft.jdbc.syntax.Name;
 import io.lightraft.jdbc.syntax.Names;
-import io.lightraft.jdbc.syntax.Rewriter;
 import io.lightraft.jdbc.syntax.Span;
 import io.lightraft.jdbc.syntax.Syntax;
 import io.lightraft.jdbc.syntax.Syntax.Derived;
@@ -44,6 +42,7 @@ final class GroupingChecks {
     private final Names names;
     private final Select select;
     private final Map<Span, Syntax> sources = new HashMap<>();
+    private final Aggregates aggregates;
 
     /** The names that USING or NATURAL may have given to two columns. */
     private final Set<String> joinedNames = new HashSet<>();
@@ -59,6 +58,7 @@ final class GroupingChecks {
         this.select = select;
         names = binding.names();
         select.from().ifPresent(this::addSources);
+        aggregates = new Aggregates(names, sources.keySet());
     }
 
     /** Call it for each node. */
@@ -135,28 +135,9 @@ final class GroupingChecks {
         }
     }
 
-    /** An aggregate of only outer columns belongs to the outer query. */
     private boolean hasAggregate(List<Syntax> results) throws SQLException {
         for (Syntax result : results) {
-            for (Syntax node : result.insideOut(inner -> !(inner instanceof Subquery))) {
-                if (isAggregate(node) && (node.all(Reference.class).isEmpty() || namesOwnColumn(node))) {
-                    return true;
-                }
-            }
-        }
-        return false;
-    }
-
-    private static boolean isAggregate(Syntax node) {
-        return node instanceof Call call
-                && !call.isWindow()
-                && Rewriter.isAggregate(call)
-                && !call.function().matches("BM25|HIGHLIGHT|SNIPPET");
-    }
-
-    private boolean namesOwnColumn(Syntax aggregate) throws SQLException {
-        for (Reference name : aggregate.all(Reference.class)) {
-            if (ownColumn(name).isPresent()) {
+            if (aggregates.occurIn(result)) {
                 return true;
             }
         }
@@ -213,27 +194,11 @@ final class GroupingChecks {
             if (column.isPresent() && !hasOneValue(column.get())) {
                 return Optional.of(binding.tree().source(node));
             } else if (!(node instanceof Expression value && isTerm(value))
-                    && (!isAggregate(node) || isOfSubquery(node, result))) {
+                    && (!Aggregates.isAggregate(node) || aggregates.isOfSubquery(node, result))) {
                 waiting.addAll(node.children());
             }
         }
         return Optional.empty();
-    }
-
-    /** Whether an aggregate combines the rows of a subquery, for which this query's columns are constants. */
-    private boolean isOfSubquery(Syntax aggregate, Syntax result) throws SQLException {
-        if (result.all(Subquery.class).stream().noneMatch(rows -> rows.span().contains(aggregate.span()))) {
-            return false;
-        }
-        for (Reference name : aggregate.all(Reference.class)) {
-            if (names.sourceOf(name)
-                    .filter(source -> result.span().contains(source.span())
-                            && !aggregate.span().contains(source.span()))
-                    .isPresent()) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private Optional<String> ungroupedOf(Star star) throws SQLException {

@@ -5,8 +5,8 @@
  * goes through one {@link io.lightraft.jdbc.text.Pass}, for which {@code DataStatement} has this dialect's rules:
  *
  * <ol>
- *   <li>{@code Binding} parses it, and has its names and types. By those, {@code NameChecks}, {@code TypeChecks} and
- *       {@code GroupingChecks} refuse what PostgreSQL refuses.
+ *   <li>{@code Binding} parses it, and has its names and types. By those, {@code NameChecks}, {@code TypeChecks},
+ *       {@code Aggregates} and {@code GroupingChecks} refuse what PostgreSQL refuses.
  *   <li>{@code Expressions}, the table of {@code Signatures} and {@code ImplicitCasts} make a {@link
  *       io.lightraft.jdbc.text.Term} of each cast, call and arithmetic operation. For a change of type, {@code Casts}
  *       gives a {@code Coercion}. These rules see an {@code Operand}: a type, and maybe a constant.
