@@ -701,12 +701,6 @@ final class DataStatement implements DialectRules, Expressions.Context {
     }
 
     @Override
-    public void expectsPosition(Parameter parameter) {
-        expects(parameter, DataType.INTEGER);
-        parameters.positions.add(parameter.number());
-    }
-
-    @Override
     public void requireLabel(String text, Expression other) throws SQLException {
         List<String> known = enums.labelsOf(List.of(other));
         if (!known.isEmpty() && !known.contains(SqlNames.literal(text))) {

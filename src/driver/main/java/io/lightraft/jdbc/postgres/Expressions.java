@@ -117,9 +117,6 @@ final class Expressions {
         /** Notes that a parameter's value must be one of a type. */
         default void expects(Parameter parameter, DataType type) {}
 
-        /** Notes that a String would be a pattern there, even if it spells a number. */
-        default void expectsPosition(Parameter parameter) {}
-
         /** Refuses a text that is no label of another value's enum, if that has one. */
         default void requireLabel(String text, Expression other) throws SQLException {}
 

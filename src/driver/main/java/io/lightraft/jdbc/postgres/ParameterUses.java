@@ -59,9 +59,6 @@ final class ParameterUses {
     /** Those that meet wall times or times of day, and give them their own type if they have an offset. */
     final Set<Integer> withOffset = new HashSet<>();
 
-    /** Those that are positions in {@code substring}. PostgreSQL takes a String there for a pattern. */
-    final Set<Integer> positions = new HashSet<>();
-
     /** The types to which they are cast, also implicitly. */
     final Map<Integer, DataType> cast = new HashMap<>();
 
@@ -78,13 +75,6 @@ final class ParameterUses {
     }
 
     void check(IntFunction<@Nullable Object> values, DateTimes dateTimes) throws SQLException {
-        for (int number : positions) {
-            if (values.apply(number) instanceof String) {
-                throw new Refusal(
-                        "A String for parameter " + number + " of substring",
-                        "Write regexp_substr(text, ?) for a pattern, or pass an int for a position.");
-            }
-        }
         for (Map.Entry<Integer, Expected> use : expected.entrySet()) {
             Object value = values.apply(use.getKey());
             Literals.requireOfParameter(value, use.getValue().type, dateTimes);

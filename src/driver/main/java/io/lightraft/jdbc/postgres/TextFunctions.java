@@ -112,12 +112,18 @@ final class TextFunctions {
 
     /** PostgreSQL takes any text for a pattern, where SQLite would read it as position 0. */
     private static void requirePositionsOrLiterals(Invocation call) throws SQLException {
+        String advice = "Write regexp_substr(text, pattern), or cast the position to an integer.";
         for (int i = 1; i < call.count(); i++) {
             Value value = call.value(i);
-            if (call.argument(i).bare() instanceof Expression.Parameter parameter) {
-                call.expressions().context.expectsPosition(parameter);
-            } else if (value.text().isEmpty() && value.type().is(Kind.TEXT)) {
-                throw call.refusal("Write regexp_substr(text, pattern), or cast the position to an integer.");
+            if (value.text().isPresent()) {
+                continue;
+            } else if (value.type().is(Kind.TEXT)) {
+                throw call.refusal(advice);
+            } else if (value.type().is(Kind.UNKNOWN) && !call.expressions().isDefinition) {
+                String failure = Failures.raise("22023", "A position of substring is a text. " + advice);
+                call.expressions()
+                        .out
+                        .convert(call.argument(i), given -> given.in("iif(typeof($1) = 'text', " + failure + ", $1)"));
             }
         }
     }

@@ -189,15 +189,30 @@ class ParameterTypesTests {
     void aPatternOfSubstringIsNeverTakenForAPosition() throws SQLException {
         String digit = "SELECT substring('a1b2c' FROM '2')";
         assertThat(answer(lightraft, digit + " || ?", "")).isEqualTo(answer(postgres, digit + " || ?", ""));
-        String position = "SELECT substring('a1b2c' FROM ?)";
-        assertThat(answer(lightraft, position, 2)).isEqualTo(answer(postgres, position, 2));
 
-        for (String pattern : List.of("[0-9]", "2")) {
-            assertThatThrownBy(() -> answer(lightraft, position, pattern)).hasMessageContaining("regexp_substr");
-        }
         for (String rest : List.of("FROM n::text", "FROM n::text FOR 2", "FROM 1 FOR n::text", ", lower(?)")) {
             assertThatThrownBy(() -> answer(lightraft, "SELECT substring('a100' " + rest + "), ? FROM sale", "a"))
                     .hasMessageContaining("regexp_substr");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT substring('a1b2c' FROM ?)",
+                "SELECT substring('a1b2c', ?)",
+                "SELECT substring('a1b2c', 1, ?)",
+                "SELECT substring('a1b2c' FROM coalesce(?, ?))",
+                "SELECT substring('a1b2c', coalesce(?, NULL))",
+                "SELECT substring('a1b2c' FROM CASE WHEN n > 0 THEN ? END) FROM sale",
+                "SELECT substring('a1b2c' FROM (SELECT ?))",
+                "SELECT substring('a1b2c' FROM given) FROM (SELECT ? AS given) one"
+            })
+    void aParameterIsAPositionOfSubstringUnlessItIsAString(String sql) throws SQLException {
+        assertThat(answer(lightraft, sql, 2)).isEqualTo(answer(postgres, sql, 2));
+
+        for (String pattern : List.of("[0-9]", "2")) {
+            assertThatThrownBy(() -> answer(lightraft, sql, pattern)).hasMessageContaining("regexp_substr");
         }
     }
 
