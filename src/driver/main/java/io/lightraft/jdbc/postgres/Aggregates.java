@@ -28,6 +28,12 @@ import java.util.function.Predicate;
  */
 record Aggregates(Names names, Set<Span> tables) {
 
+    static Aggregates of(Names names, Select select) {
+        Set<Span> tables = new HashSet<>();
+        select.from().ifPresent(from -> sort(from, tables, new ArrayList<>()));
+        return new Aggregates(names, tables);
+    }
+
     /** Refuses one outside a query's results, HAVING and ORDER BY, where SQLite may take it for a subquery's. */
     static void checkPlaces(Binding binding, Syntax node) throws SQLException {
         List<? extends Syntax> parts = switch (node) {
@@ -44,6 +50,9 @@ record Aggregates(Names names, Set<Span> tables) {
             case Update _, Delete _ -> node.children();
             default -> List.of();
         };
+        if (parts.isEmpty()) {
+            return;
+        }
         Set<Span> tables = new HashSet<>();
         List<Syntax> clauses = new ArrayList<>();
         parts.forEach(part -> sort(part, tables, clauses));
@@ -75,13 +84,15 @@ record Aggregates(Names names, Set<Span> tables) {
                 && !call.function().matches("BM25|HIGHLIGHT|SNIPPET");
     }
 
-    /** Whether a query's result has one. */
-    boolean occurIn(Syntax result) throws SQLException {
-        for (Call call : result.all(Call.class)) {
-            boolean namesNoColumn =
-                    isAggregate(call) && call.all(Reference.class).isEmpty();
-            if (namesNoColumn ? !isInSubquery(call, result) : includes(call, result)) {
-                return true;
+    /** Whether a query's results have one. The columns of a subquery within an aggregate don't say whose it is. */
+    boolean occurIn(List<? extends Syntax> results) throws SQLException {
+        for (Syntax result : results) {
+            for (Call call : result.all(Call.class)) {
+                boolean namesNoColumn = isAggregate(call)
+                        && !namesColumnOf(call, table -> !call.span().contains(table));
+                if (namesNoColumn ? !isInSubquery(call, result) : includes(call, result)) {
+                    return true;
+                }
             }
         }
         return false;

@@ -166,7 +166,8 @@ final class Clauses {
 
     /** SQLite takes HAVING without GROUP BY only if an aggregate is selected. Without one, no column can be selected either. */
     private void groupAllRows(Select select) throws SQLException {
-        if (select.groups() == Select.Groups.ONE && !Rewriter.selectsAggregate(select)) {
+        if (select.groups() == Select.Groups.ONE
+                && !Aggregates.of(binding.names(), select).occurIn(select.items())) {
             Span rest = new Span(
                     select.items().get(select.items().size() - 1).span().end(),
                     select.span().end());

@@ -97,7 +97,7 @@ final class GroupingChecks {
         }
         boolean hasSets = select.groupBy().stream() // the node refuses them, and Untranslated explains that
                 .anyMatch(term -> term instanceof Call call && call.function().matches("ROLLUP|CUBE"));
-        if (hasSets || (select.groups() == Select.Groups.NONE && !hasAggregate(results))) {
+        if (hasSets || (select.groups() == Select.Groups.NONE && !aggregates.occurIn(results))) {
             return;
         }
         for (Expression term : select.groupBy()) {
@@ -133,15 +133,6 @@ final class GroupingChecks {
                                 + " too, or write GROUP BY.");
             }
         }
-    }
-
-    private boolean hasAggregate(List<Syntax> results) throws SQLException {
-        for (Syntax result : results) {
-            if (aggregates.occurIn(result)) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private Optional<Column> ownColumn(Reference name) throws SQLException {

@@ -106,7 +106,7 @@ final class RowErrors {
     }
 
     /** A query that locks its rows must keep its form, by which the node knows them. */
-    private boolean mayGiveSeveralRows(Query query) {
+    private boolean mayGiveSeveralRows(Query query) throws SQLException {
         Optional<Expression> count = query.page().isPresent()
                 ? query.page().get().count()
                 : query.limit().stream().findFirst();
@@ -120,6 +120,7 @@ final class RowErrors {
         return query.arms().size() > 1
                 || !(query.arms().get(0) instanceof Select select)
                 || select.groups() == Select.Groups.BY_TERMS
-                || (select.from().isPresent() && !Rewriter.selectsAggregate(select));
+                || (select.from().isPresent()
+                        && !Aggregates.of(expressions.names, select).occurIn(select.items()));
     }
 }

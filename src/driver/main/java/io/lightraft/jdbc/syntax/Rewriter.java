@@ -213,13 +213,6 @@ public final class Rewriter {
         return false;
     }
 
-    /** Whether a SELECT combines its rows into one, if it has no GROUP BY. */
-    public static boolean selectsAggregate(Syntax.Select select) {
-        return select.items().stream()
-                .flatMap(item -> item.insideOut(inner -> !(inner instanceof Subquery)).stream())
-                .anyMatch(node -> node instanceof Call call && !call.isWindow() && isAggregate(call));
-    }
-
     public static boolean isAggregate(Call call) {
         boolean isExtreme = call.function().equals("MIN") || call.function().equals("MAX");
         return isExtreme ? call.arguments().size() == 1 : AGGREGATES.contains(call.function());
