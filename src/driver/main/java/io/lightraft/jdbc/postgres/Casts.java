@@ -353,6 +353,9 @@ final class Casts {
                         zone.map(offset -> readInstant(text, offset)).orElseGet(() -> read(text, to))));
         if (to.is(Kind.TIME, Kind.TIMESTAMP) && zone.isEmpty() && !times.staysPlain(checked.sql())) {
             return value.let(text -> readMicroseconds(text, to));
+        } else if (zone.isPresent() && !times.staysPlain(checked.sql())) {
+            return value.let(text ->
+                    checked(text, to, isNoInstant(text), rounded(readInstant(text, zone.get()), text)));
         } else if (to.is(Kind.INTEGER) && value.type().is(Kind.TEXT)) {
             return "CAST(" + checked.sql() + " AS INTEGER)"; // only a value of unknown type may be a fraction
         }
@@ -369,6 +372,11 @@ final class Casts {
 
     /** Reads a text as an instant. Without an offset, it is a local time of the session. */
     Fragment readInSession(Fragment given) throws SQLException {
+        Fragment plain = readInSession(given, /* rounds= */ false);
+        return times.staysPlain(plain.sql()) ? plain : readInSession(given, /* rounds= */ true);
+    }
+
+    private Fragment readInSession(Fragment given, boolean rounds) throws SQLException {
         Zones zones = times.zones();
         return zones.fromUtc(Zones.let(given, text -> {
             Fragment read = text.map(sql -> readInstant(sql, ZoneOffset.UTC));
@@ -377,7 +385,8 @@ final class Casts {
                             text.sql(),
                             read.sql(),
                             zones.localToUtc(read, zones.session()).sql());
-            return checked(text.sql(), DataType.INSTANT, isNoInstant(text.sql()), utc);
+            return checked(
+                    text.sql(), DataType.INSTANT, isNoInstant(text.sql()), rounds ? rounded(utc, text.sql()) : utc);
         }));
     }
 
@@ -434,6 +443,18 @@ final class Casts {
                 "regexp_replace(coalesce(regexp_substr(%s, '\\.\\d{1,6}'), '.') || '000', '(\\.\\d{3}\\d*?)0*\\z', '${1}')"
                         .formatted(text);
         return "strftime('%Y-%m-%d %H:%M:%S', " + seconds + shift + ") || " + fraction;
+    }
+
+    /**
+     * Gives an instant the fraction of the text that it was read from, in whole microseconds. The sum with 2^52 takes a
+     * half to the even neighbor, as PostgreSQL does.
+     */
+    private static String rounded(String instant, String text) {
+        String micros = "CAST(coalesce(regexp_substr(%s, '\\.\\d+'), 0) * 1e6 + %2$d.0 - %2$d.0 AS INTEGER)"
+                .formatted(text, 1L << 52);
+        String seconds = "datetime(substr(%s, 1, 19), (%s / 1000000) || ' seconds')".formatted(instant, micros);
+        String fraction = "regexp_replace(printf('.%06d', " + micros + " % 1000000), '0{1,3}\\z', '')";
+        return "coalesce(%s || %s, iif(%s IS NULL, NULL, %s))".formatted(seconds, fraction, text, Times.OUT_OF_RANGE);
     }
 
     private static String isNot(String text, String pattern) {

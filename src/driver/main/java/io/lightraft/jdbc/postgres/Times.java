@@ -13,7 +13,7 @@ final class Times {
 
     static final String FORMAT = "'%Y-%m-%d %H:%M:%f'";
 
-    private static final String OUT_OF_RANGE =
+    static final String OUT_OF_RANGE =
             Failures.raise("22008", "A computed date is outside the years 0 to 9999. Use infinity for no end.");
     private static final String INFINITE_DIFFERENCE =
             Failures.raise("22008", "An infinite time cannot be subtracted. Leave out such rows.");

@@ -92,6 +92,13 @@ class UnusualTimesTests {
     }
 
     @Test
+    void aTextThatRoundsBeyondTheLastYearIsNoInstant() {
+        assertThatThrownBy(
+                        () -> rows("SELECT x::timestamptz FROM (SELECT '9999-12-31 23:59:59.9999999Z'::text AS x) one"))
+                .hasMessageContaining("outside the years 0 to 9999");
+    }
+
+    @Test
     void aLocalTimeIsRoundedToMicrosecondsBeforeItMeetsADate() throws SQLException {
         LocalDateTime almostMidnight = LocalDateTime.parse("2024-07-01T23:59:59.999999999");
 
