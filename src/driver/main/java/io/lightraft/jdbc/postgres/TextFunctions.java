@@ -115,11 +115,10 @@ final class TextFunctions {
         String advice = "Write regexp_substr(text, pattern), or cast the position to an integer.";
         for (int i = 1; i < call.count(); i++) {
             Value value = call.value(i);
-            if (value.text().isPresent()) {
-                continue;
-            } else if (value.type().is(Kind.TEXT)) {
+            boolean isComputed = value.text().isEmpty();
+            if (isComputed && value.type().is(Kind.TEXT)) {
                 throw call.refusal(advice);
-            } else if (value.type().is(Kind.UNKNOWN) && !call.expressions().isDefinition) {
+            } else if (isComputed && value.type().is(Kind.UNKNOWN) && !call.expressions().isDefinition) {
                 String failure = Failures.raise("22023", "A position of substring is a text. " + advice);
                 call.expressions()
                         .out
