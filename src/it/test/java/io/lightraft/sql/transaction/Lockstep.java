@@ -19,6 +19,7 @@ final class Lockstep {
 
     static final int SESSIONS = 5;
     static final String DEADLOCK = "40P01";
+    static final String NOT_AVAILABLE = "55P03";
 
     private static final int AUTO_COMMIT = 0;
 
@@ -101,23 +102,34 @@ final class Lockstep {
         unanswered.remove(session);
     }
 
-    private void send(int session, String sql) throws SQLException {
+    void send(int session, String sql) throws SQLException {
         history.add(session + ": " + sql);
         postgres.send(session, sql);
         lightraft.send(session, sql);
         List<Integer> earlierWaiters = List.copyOf(unanswered);
         unanswered.add(session);
+        // PostgreSQL ignores NOWAIT while it follows the later versions of a row that is being updated.
+        if (sql.endsWith("KEY SHARE NOWAIT") && postgres.answer(session).equals(LockingSessions.WAITS)) {
+            assertThat(lightraft.answer(session))
+                    .as("the answer to session %d", session)
+                    .isEqualTo(NOT_AVAILABLE);
+            rollBack(session);
+        }
         for (Optional<Integer> victim = nextVictim(earlierWaiters);
                 victim.isPresent();
                 victim = nextVictim(earlierWaiters)) {
-            history.add(victim.get() + ": is rolled back after " + lightraft.answer(victim.get()));
-            postgres.abort(victim.get());
-            lightraft.abort(victim.get());
-            forget(victim.get());
+            rollBack(victim.get());
         }
         for (Integer other : List.copyOf(unanswered)) {
             compare(other);
         }
+    }
+
+    private void rollBack(int session) throws SQLException {
+        history.add(session + ": is rolled back after " + lightraft.answer(session));
+        postgres.abort(session);
+        lightraft.abort(session);
+        forget(session);
     }
 
     private void compare(Integer session) throws SQLException {

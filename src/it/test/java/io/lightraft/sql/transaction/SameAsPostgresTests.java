@@ -13,6 +13,7 @@ import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -37,6 +38,24 @@ class SameAsPostgresTests {
     static void stopPostgres() throws InterruptedException {
         if (server != null) {
             server.stop();
+        }
+    }
+
+    @Test
+    void nowaitFailsAtOnceForARowThatWasUpdatedAndThenDeleted(@TempDir Path directory) throws SQLException {
+        try (PostgresSessions postgres = new PostgresSessions(server.newDatabase(), Lockstep.SESSIONS);
+                LightraftSessions lightraft =
+                        new LightraftSessions(directory.resolve("leader.sqlite"), Lockstep.SESSIONS)) {
+            Lockstep run = new Lockstep(postgres, lightraft, LockingWorkload.PARENTS, new Random(0));
+            run.send(0, "CREATE TABLE t(id INTEGER PRIMARY KEY, n INT)");
+            run.send(0, "INSERT INTO t VALUES(1, 0)");
+            run.send(1, "BEGIN");
+            run.send(1, "UPDATE t SET n = 1 WHERE id = 1");
+            run.send(1, "DELETE FROM t WHERE id = 1");
+
+            run.send(0, "SELECT id FROM t WHERE id = 1 FOR KEY SHARE NOWAIT");
+
+            assertThat(run.history().getLast()).endsWith(Lockstep.NOT_AVAILABLE);
         }
     }
 
