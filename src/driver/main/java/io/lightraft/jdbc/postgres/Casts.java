@@ -44,6 +44,7 @@ final class Casts {
     private static final String UUID_TEXT = "(?i)[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}";
     private static final String TIME_TEXT = "([01]\\d|2[0-3]):[0-5]\\d(:[0-5]\\d(\\.\\d{1,3})?)?";
     private static final String FINE_TIME_TEXT = TIME_TEXT.replace("{1,3}", "{1,6}");
+    private static final String ANY_TIME_TEXT = TIME_TEXT.replace("{1,3}", "+");
     private static final String END_OF_DAY_TEXT = "24:00(:00)?|23:59:59\\.9{9}";
     private static final String DATE_TEXT = "\\d{4}-\\d\\d-\\d\\d";
 
@@ -416,15 +417,16 @@ final class Casts {
 
     /** SQLite reads only milliseconds, so the further digits are appended. */
     private static String readMicroseconds(String text, DataType type) {
-        int length = (type.is(Kind.TIME) ? "10:11:12.345" : "2026-12-22 10:11:12.345").length();
+        if (type.is(Kind.TIMESTAMP)) {
+            String isInvalid =
+                    NO_DAY.formatted(text) + " OR " + isNot(text, DATE_TEXT + "([ T]" + ANY_TIME_TEXT + ")?");
+            return checked(text, type, isInvalid, rounded(text, text));
+        }
+        int length = "10:11:12.345".length();
         String value = read("substr(%s, 1, %d)".formatted(text, length), type)
                 + " || rtrim(substr(%s, %d), '0')".formatted(text, length + 1);
-        if (type.is(Kind.TIME)) {
-            String orEndOfDay = "iif(%s GLOB '24*', %s, %s)".formatted(text, TimeCasts.END_OF_DAY, value);
-            return checked(text, type, isNot(text, FINE_TIME_TEXT + "|" + END_OF_DAY_TEXT), orEndOfDay);
-        }
-        String isInvalid = NO_DAY.formatted(text) + " OR " + isNot(text, DATE_TEXT + "([ T]" + FINE_TIME_TEXT + ")?");
-        return checked(text, type, isInvalid, value);
+        String orEndOfDay = "iif(%s GLOB '24*', %s, %s)".formatted(text, TimeCasts.END_OF_DAY, value);
+        return checked(text, type, isNot(text, FINE_TIME_TEXT + "|" + END_OF_DAY_TEXT), orEndOfDay);
     }
 
     private static String isNoInstant(String text) {
@@ -446,13 +448,13 @@ final class Casts {
     }
 
     /**
-     * Gives an instant the fraction of the text that it was read from, in whole microseconds. The sum with 2^52 takes a
+     * Gives a timestamp the fraction of the text that it was read from, in whole microseconds. The sum with 2^52 takes a
      * half to the even neighbor, as PostgreSQL does.
      */
-    private static String rounded(String instant, String text) {
+    private static String rounded(String timestamp, String text) {
         String micros = "CAST(coalesce(regexp_substr(%s, '\\.\\d+'), 0) * 1e6 + %2$d.0 - %2$d.0 AS INTEGER)"
                 .formatted(text, 1L << 52);
-        String seconds = "datetime(substr(%s, 1, 19), (%s / 1000000) || ' seconds')".formatted(instant, micros);
+        String seconds = "datetime(substr(%s, 1, 19), (%s / 1000000) || ' seconds')".formatted(timestamp, micros);
         String fraction = "regexp_replace(printf('.%06d', " + micros + " % 1000000), '0{1,3}\\z', '')";
         return "coalesce(%s || %s, iif(%s IS NULL, NULL, %s))".formatted(seconds, fraction, text, Times.OUT_OF_RANGE);
     }
