@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /** The types of arguments that functions take in PostgreSQL. SQLite would read a text as 0, and a date as its year. */
 final class ArgumentTypes {
@@ -85,6 +86,15 @@ final class ArgumentTypes {
     static boolean takesNumber(Call call) {
         List<Takes> row = ROWS.getOrDefault(call.function(), List.of());
         return !row.isEmpty() && (row.getFirst() == Takes.NUMBER || row.getFirst() == Takes.AMOUNT);
+    }
+
+    /** Returns the arguments that it computes with. */
+    static List<Expression> numbersOf(Call call) {
+        List<Takes> row = ROWS.getOrDefault(call.function(), List.of());
+        return IntStream.range(0, Math.min(row.size(), call.arguments().size()))
+                .filter(i -> row.get(i).fits(DataType.INTEGER) && !row.get(i).fits(DataType.TEXT))
+                .mapToObj(call.arguments()::get)
+                .toList();
     }
 
     /** The translation or the node refuses a call that has too few arguments. */

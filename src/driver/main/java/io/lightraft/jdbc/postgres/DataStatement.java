@@ -701,6 +701,11 @@ final class DataStatement implements DialectRules, Expressions.Context {
     }
 
     @Override
+    public void computesWith(Parameter parameter) {
+        parameters.computed.add(parameter.number());
+    }
+
+    @Override
     public void requireLabel(String text, Expression other) throws SQLException {
         List<String> known = enums.labelsOf(List.of(other));
         if (!known.isEmpty() && !known.contains(SqlNames.literal(text))) {

@@ -117,6 +117,9 @@ final class Expressions {
         /** Notes that a parameter's value must be one of a type. */
         default void expects(Parameter parameter, DataType type) {}
 
+        /** Notes that a parameter is computed with, so that a String must spell a number. */
+        default void computesWith(Parameter parameter) {}
+
         /** Refuses a text that is no label of another value's enum, if that has one. */
         default void requireLabel(String text, Expression other) throws SQLException {}
 

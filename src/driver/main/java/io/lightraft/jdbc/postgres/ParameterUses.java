@@ -59,6 +59,9 @@ final class ParameterUses {
     /** Those that meet wall times or times of day, and give them their own type if they have an offset. */
     final Set<Integer> withOffset = new HashSet<>();
 
+    /** Those in which SQLite would read a word as 0. They may be dates, so no type is expected of them. */
+    final Set<Integer> computed = new HashSet<>();
+
     /** The types to which they are cast, also implicitly. */
     final Map<Integer, DataType> cast = new HashMap<>();
 
@@ -75,6 +78,11 @@ final class ParameterUses {
     }
 
     void check(IntFunction<@Nullable Object> values, DateTimes dateTimes) throws SQLException {
+        for (int number : computed) {
+            if (values.apply(number) instanceof String text) {
+                Literals.require(text, DataType.NUMERIC);
+            }
+        }
         for (Map.Entry<Integer, Expected> use : expected.entrySet()) {
             Object value = values.apply(use.getKey());
             Literals.requireOfParameter(value, use.getValue().type, dateTimes);

@@ -68,6 +68,7 @@ final class TypeChecks {
         for (Expression condition : conditionsOf(node)) {
             requireCondition(condition);
         }
+        numbersOf(node).forEach(this::computeWith);
         if (node instanceof Unary sign && "+-".contains(sign.operator())) {
             requireOperands(sign, type -> type.isNumber() || type.is(Kind.INTERVAL));
         } else if (node instanceof Unary complement && complement.operator().equals("~")) {
@@ -129,6 +130,39 @@ final class TypeChecks {
         return node instanceof Unary not && not.operator().equals("NOT") ? List.of(not.operand()) : List.of();
     }
 
+    /** Beside a time or JSON, what is added or subtracted may be a text. */
+    private List<Expression> numbersOf(Syntax node) throws SQLException {
+        return switch (node) {
+            case Call call -> ArgumentTypes.numbersOf(call);
+            case Unary sign when sign.operator().matches("[-+~]") -> List.of(sign.operand());
+            case Binary operation
+            when operation.operator().matches("[*/%&|]|<<|>>")
+                    || (operation.isArithmetic() && mayBeNumber(operation.left()) && mayBeNumber(operation.right())) ->
+                List.of(operation.left(), operation.right());
+            default -> List.of();
+        };
+    }
+
+    private boolean mayBeNumber(Expression value) throws SQLException {
+        DataType type = types.of(value);
+        return type.isNumber() || type.is(Kind.UNKNOWN);
+    }
+
+    private void computeWith(Expression value) {
+        if (value.bare() instanceof Parameter parameter) {
+            expressions.context.computesWith(parameter);
+        }
+        choicesOf(value).forEach(this::computeWith);
+    }
+
+    private static List<Expression> choicesOf(Expression value) {
+        return switch (value.bare()) {
+            case Case choice -> choice.results();
+            case Call call -> call.choices();
+            default -> List.of();
+        };
+    }
+
     private static boolean isArrayOfIntervals(Cast cast) {
         return cast.type().matches("(?is)interval\\b.*(]|ARRAY)");
     }
@@ -152,9 +186,7 @@ final class TypeChecks {
     }
 
     private boolean mayBeBoolean(Expression value) throws SQLException {
-        List<Expression> choices = value.bare() instanceof Case choice
-                ? choice.results()
-                : value.bare() instanceof Call call ? call.choices() : List.of();
+        List<Expression> choices = choicesOf(value);
         for (Expression choice : choices) {
             if (types.typed(choice).isCertain() && !mayBeBoolean(choice)) {
                 return false;

@@ -216,6 +216,29 @@ class ParameterTypesTests {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT n + ? FROM sale",
+                "SELECT ? - 1",
+                "SELECT ? * ?",
+                "SELECT ? + ?",
+                "SELECT n % ? FROM sale",
+                "SELECT -?",
+                "SELECT n + coalesce(?, ?) FROM sale",
+                "SELECT n * CASE WHEN ? <> '' THEN ? END FROM sale",
+                "SELECT abs(?)",
+                "SELECT left('a1b2c', ?)",
+                "SELECT substring('a1b2c' FROM ? + 1)",
+                "SELECT date '2026-03-01' + ? * interval '1 day'"
+            })
+    void aStringThatIsComputedWithMustSpellANumber(String sql) throws SQLException {
+        assertThat(answer(lightraft, sql, "2")).isNotNull();
+
+        assertThatThrownBy(() -> answer(postgres, sql, "abc")).isInstanceOf(SQLException.class);
+        assertThatThrownBy(() -> answer(lightraft, sql, "abc")).hasMessageContaining("abc");
+    }
+
     @Test
     void aParameterWithSeveralUsesIsNotCastToBytes() {
         assertThatThrownBy(() -> answer(lightraft, "SELECT ?1::bytea, ?1", "ab"))
