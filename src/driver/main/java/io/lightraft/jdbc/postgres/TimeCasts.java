@@ -173,6 +173,14 @@ record TimeCasts(Zones zones, Indexes indexes) {
         return moment.type().isInstant() ? zones.toLocal(moment.fragment(), zones.session()) : moment.fragment();
     }
 
+    /** Returns what the session's clocks show when a day begins. They may skip its midnight. */
+    Fragment localStart(Fragment day) throws SQLException {
+        Zone session = zones.session();
+        return zones.storesLocalTimesOf(session)
+                ? day
+                : zones.toLocal(zones.toInstant(midnight(day), session), session);
+    }
+
     /** Like {@link #local}, if only the date is needed. The result may have a time too. */
     Fragment localDate(Value moment) throws SQLException {
         return moment.type().isInstant() && !zones.storesLocalTimesOf(zones.session())

@@ -20,6 +20,7 @@ final class ToChar {
     /** The groups are FM, the digits that may be blank, those that are always shown, and the places. */
     private static final Pattern OF_NUMBER = Pattern.compile("(?i)(FM)?([9,G]*)(0[09,G]*)?(?:[.D]([09]+))?");
 
+    private static final Pattern HOUR_OR_MINUTE = Pattern.compile("(?i)HH|MI");
     private static final Pattern IN_THOUSANDS = Pattern.compile("\\d{1,3}(,\\d{3})+");
     private static final Map<String, String> FORMATS = Map.ofEntries(
             Map.entry("YYYY", "%Y"),
@@ -62,6 +63,8 @@ final class ToChar {
             text = digits.matches() ? ofNumber(value, digits) : Optional.empty();
         } else if (value.type().is(Kind.TIME)) {
             text = ofTime(value, pattern, call.casts().times);
+        } else if (value.type().is(Kind.DATE)) {
+            text = ofDate(value, pattern, call.casts().times);
         } else {
             text = value.isMoment() ? ofMoment(call.casts().times.local(value), pattern, COMPUTED) : Optional.empty();
         }
@@ -71,6 +74,17 @@ final class ToChar {
                                         ? "Use a pattern such as FM9,990.00, or format the number in the application."
                                         : "Give it a date or timestamp, and patterns for digits, such as YYYY-MM-DD HH24:MI:SS."))
                 .sql());
+    }
+
+    /** PostgreSQL casts a date to an instant first, which matters only for the time of day. */
+    private static Optional<Fragment> ofDate(Value day, String pattern, TimeCasts casts) throws SQLException {
+        Optional<Fragment> plain = ofMoment(casts.local(day), pattern, COMPUTED);
+        if (plain.isEmpty()
+                || !HOUR_OR_MINUTE.matcher(pattern).find()
+                || casts.staysPlain(plain.get().sql())) {
+            return plain;
+        }
+        return ofMoment(casts.localStart(day.fragment()), pattern, COMPUTED);
     }
 
     /** SQLite would show 24:00 as 00:00. */
