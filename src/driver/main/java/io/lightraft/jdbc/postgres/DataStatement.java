@@ -701,8 +701,8 @@ final class DataStatement implements DialectRules, Expressions.Context {
     }
 
     @Override
-    public void computesWith(Parameter parameter) {
-        parameters.computed.add(parameter.number());
+    public void computesWith(int parameter) {
+        parameters.computed.add(parameter);
     }
 
     @Override

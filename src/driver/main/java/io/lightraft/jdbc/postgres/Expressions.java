@@ -118,7 +118,7 @@ final class Expressions {
         default void expects(Parameter parameter, DataType type) {}
 
         /** Notes that a parameter is computed with, so that a String must spell a number. */
-        default void computesWith(Parameter parameter) {}
+        default void computesWith(int parameter) {}
 
         /** Refuses a text that is no label of another value's enum, if that has one. */
         default void requireLabel(String text, Expression other) throws SQLException {}

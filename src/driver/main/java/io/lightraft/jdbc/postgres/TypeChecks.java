@@ -68,7 +68,9 @@ final class TypeChecks {
         for (Expression condition : conditionsOf(node)) {
             requireCondition(condition);
         }
-        numbersOf(node).forEach(this::computeWith);
+        for (Expression number : numbersOf(node)) {
+            types.typed(number).parameters().forEach(expressions.context::computesWith);
+        }
         if (node instanceof Unary sign && "+-".contains(sign.operator())) {
             requireOperands(sign, type -> type.isNumber() || type.is(Kind.INTERVAL));
         } else if (node instanceof Unary complement && complement.operator().equals("~")) {
@@ -146,13 +148,6 @@ final class TypeChecks {
     private boolean mayBeNumber(Expression value) throws SQLException {
         DataType type = types.of(value);
         return type.isNumber() || type.is(Kind.UNKNOWN);
-    }
-
-    private void computeWith(Expression value) {
-        if (value.bare() instanceof Parameter parameter) {
-            expressions.context.computesWith(parameter);
-        }
-        choicesOf(value).forEach(this::computeWith);
     }
 
     private static List<Expression> choicesOf(Expression value) {

@@ -31,6 +31,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Infers the types that expressions have in PostgreSQL. What neither this nor {@link Signatures} lists has an unknown type. */
@@ -51,11 +52,12 @@ final class Types {
      * @param isComputed whether floating point may have left an error in it
      * @param isGuessed whether it comes from SQLite's SQL, in which a text may stand for a date, and an integer for a
      *     boolean. No statement is refused for such a type
+     * @param parameters the numbers of those whose value it may be, also through a choice or a subquery
      */
-    record Typed(DataType type, OptionalInt places, boolean isComputed, boolean isGuessed) {
+    record Typed(DataType type, OptionalInt places, boolean isComputed, boolean isGuessed, Set<Integer> parameters) {
 
         Typed(DataType type, OptionalInt places, boolean isComputed) {
-            this(type, places, isComputed, /* isGuessed= */ false);
+            this(type, places, isComputed, /* isGuessed= */ false, Set.of());
         }
 
         /** Returns the type of a result whose places are unknown if it is a decimal. */
@@ -64,7 +66,11 @@ final class Types {
         }
 
         Typed guessedIf(boolean isOnlyGuessed) {
-            return isOnlyGuessed ? new Typed(type, places, isComputed, /* isGuessed= */ true) : this;
+            return isOnlyGuessed ? new Typed(type, places, isComputed, /* isGuessed= */ true, parameters) : this;
+        }
+
+        Typed from(Parameter parameter) {
+            return new Typed(type, places, isComputed, isGuessed, Set.of(parameter.number()));
         }
 
         /** Whether PostgreSQL would have this type too. */
@@ -212,7 +218,8 @@ final class Types {
                                 .max()
                         : OptionalInt.empty(),
                 all.stream().anyMatch(Typed::isComputed),
-                all.stream().anyMatch(Typed::isGuessed));
+                all.stream().anyMatch(Typed::isGuessed),
+                all.stream().flatMap(typed -> typed.parameters.stream()).collect(Collectors.toUnmodifiableSet()));
     }
 
     /** Returns the type of a number that is computed from two others. */
@@ -247,7 +254,8 @@ final class Types {
                 yield column.isPresent() ? typed(column.get()) : UNKNOWN;
             }
             case Literal literal -> Typed.of(ofLiteral(literal));
-            case Parameter parameter -> Typed.of(parameters.withPlaces(parameter.number()));
+            case Parameter parameter ->
+                Typed.of(parameters.withPlaces(parameter.number())).from(parameter);
             case Subquery subquery -> {
                 List<Names.Column> row = names.columns(subquery);
                 yield row.size() == 1 ? typed(row.get(0)) : UNKNOWN;
