@@ -280,4 +280,9 @@ public record Rules(int version) {
     public boolean hasSessionTimes() {
         return areAtLeast(11);
     }
+
+    /** Whether a watched table gets a reset if REPLACE stores other values than BEFORE triggers were shown. */
+    public boolean confirmsStoredRows() {
+        return areAtLeast(11);
+    }
 }

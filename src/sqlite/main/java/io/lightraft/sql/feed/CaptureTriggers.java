@@ -25,8 +25,10 @@ final class CaptureTriggers {
         UPDATING,
         /** The values that an INSERT is about to store. */
         INSERTING,
-        /** The identity of a row that was stored. */
+        /** The identity of a row that was stored, and its other values if {@link WatchedTable#confirmsRows}. */
         STORED,
+        /** The values that an UPDATE has stored. */
+        UPDATED,
         /** A change to a table whose rows can't be listed. */
         UNLISTED
     }
@@ -50,12 +52,15 @@ final class CaptureTriggers {
             }
         } else {
             String old = calls(Event.OLD_ROW, id, "old.", table.identity);
-            String stored = calls(Event.STORED, id, "new.", table.identity);
-            bodies.put("BEFORE INSERT", calls(Event.INSERTING, id, "new.", table.conflicts.reported()));
+            List<String> values = table.conflicts.reported();
+            String stored = calls(Event.STORED, id, "new.", table.confirmsRows ? values : table.identity);
+            bodies.put("BEFORE INSERT", calls(Event.INSERTING, id, "new.", values));
             bodies.put("AFTER INSERT", stored);
-            bodies.put("BEFORE UPDATE", old + ", " + calls(Event.UPDATING, id, "new.", table.conflicts.reported()));
+            bodies.put("BEFORE UPDATE", old + ", " + calls(Event.UPDATING, id, "new.", values));
             bodies.put("BEFORE DELETE", old);
-            if (table.keyHasDefault) {
+            if (table.confirmsRows) {
+                bodies.put("AFTER UPDATE", calls(Event.UPDATED, id, "new.", values));
+            } else if (table.keyHasDefault) {
                 List<String> key = table.identity.subList(1, table.identity.size()); // without the rowid
                 bodies.put("AFTER UPDATE OF " + String.join(", ", key), stored);
             }

@@ -10,11 +10,13 @@ import io.lightraft.sql.text.SchemaText;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +34,7 @@ final class ConflictQueries {
     record Query(String sql, List<Integer> arguments) {}
 
     /** What a BEFORE INSERT trigger sees of a rowid that SQLite has yet to choose. */
-    private static final Long UNKNOWN_ROWID = -1L;
+    static final Long UNKNOWN_ROWID = -1L;
 
     /** The index of the rowid among the reported values. */
     private static final int ROWID_INDEX = 0;
@@ -48,6 +50,10 @@ final class ConflictQueries {
     private final List<String> reported;
     /** The indexes in {@link #reported} where a NULL stands for a default that can't be known beforehand. */
     private final Set<Integer> unpredictable = new HashSet<>();
+
+    // Indexes in the reported values.
+    private final BitSet generated;
+    private final BitSet defaulted;
 
     /**
      * Builds a query for the rowid, and one for each unique index.
@@ -69,6 +75,31 @@ final class ConflictQueries {
             queries.add(queryFor(index));
         }
         indexesComputeWithRowid = rules.findsAllReplacedRows() && rowid != null && computesWith(rowid, table);
+        generated = indexesOf(TableColumn::generated);
+        defaulted = indexesOf(column -> column.nullReplacement() != null);
+    }
+
+    private BitSet indexesOf(Predicate<TableColumn> isWanted) {
+        Set<String> names = columns.stream()
+                .filter(isWanted)
+                .map(column -> Token.quoted(column.name()))
+                .collect(Collectors.toSet());
+        BitSet indexes = new BitSet();
+        for (int i = 0; i < reported.size(); i++) {
+            indexes.set(i, names.contains(reported.get(i)));
+        }
+        return indexes;
+    }
+
+    /** Returns the indexes of the reported values that SQLite fills in after the BEFORE triggers. */
+    BitSet unsettled(List<@Nullable Object> reportedValues, boolean choosesRowid) {
+        BitSet indexes = new BitSet();
+        for (int i = 0; i < reported.size(); i++) {
+            boolean isRowid = reported.get(i).equals(reported.get(ROWID_INDEX));
+            boolean getsDefault = defaulted.get(i) && reportedValues.get(i) == null;
+            indexes.set(i, generated.get(i) || getsDefault || (choosesRowid && isRowid));
+        }
+        return indexes;
     }
 
     List<Query> queries() {

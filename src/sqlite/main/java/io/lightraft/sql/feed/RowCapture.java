@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,6 +70,7 @@ final class RowCapture extends RawFunction {
     private final boolean records;
     private final RawStatements statements;
     private final SavedRows saved = new SavedRows();
+    private final AnnouncedRows announced = new AnnouncedRows();
     private final List<@Nullable Object> reported = new ArrayList<>();
     private List<ReachedRows> reach = List.of();
     private boolean mayReplace;
@@ -86,6 +88,7 @@ final class RowCapture extends RawFunction {
     /** @param replaces whether the statement may delete rows by REPLACE, for which SQLite fires no trigger */
     void beforeStatement(boolean replaces) {
         mayReplace = replaces;
+        announced.clear();
         reported.clear();
     }
 
@@ -136,7 +139,7 @@ final class RowCapture extends RawFunction {
     }
 
     private void report(Event event) throws SQLException {
-        if (event == Event.INSERTING && !mayReplace) {
+        if ((event == Event.INSERTING || event == Event.UPDATED) && !mayReplace) {
             reported.clear();
             return;
         }
@@ -169,7 +172,8 @@ final class RowCapture extends RawFunction {
     }
 
     private void saveFor(Event event, Watch watch, WatchedTable table) throws SQLException {
-        if (event == Event.STORED) {
+        if (event == Event.STORED || event == Event.UPDATED) {
+            watch.needsReset |= mayReplace && table.confirmsRows && !announced.confirm(watch.id, reported);
             saved.save(SavedKey.of(watch.id, table, reported).encode(), ABSENT);
         } else if (event != Event.INSERTING) {
             save(watch.id, table, reported);
@@ -177,6 +181,9 @@ final class RowCapture extends RawFunction {
         boolean hasNewValues = event == Event.INSERTING || event == Event.UPDATING;
         if (mayReplace && hasNewValues) {
             saveConflictingRows(event, watch, table);
+            if (table.confirmsRows) {
+                announce(event, watch, table);
+            }
         }
         // The feed could never hold that much, so spare the disk.
         watch.needsReset |= saved.fileBytes() > writer.limits().changeBytes();
@@ -192,6 +199,19 @@ final class RowCapture extends RawFunction {
                 save(watch.id, table, identity);
             }
         }
+    }
+
+    private void announce(Event event, Watch watch, WatchedTable table) throws SQLException {
+        boolean choosesRowid = event == Event.INSERTING && ConflictQueries.UNKNOWN_ROWID.equals(reported.getFirst());
+        LongPredicate acceptsRowid = choosesRowid ? rowidsThatReplaceNothingUnseen(table) : _ -> true;
+        announced.announce(watch.id, reported, table.conflicts.unsettled(reported, choosesRowid), acceptsRowid);
+    }
+
+    /** The unknown rowid is also a real one, whose row has just been saved. */
+    private LongPredicate rowidsThatReplaceNothingUnseen(WatchedTable table) throws SQLException {
+        List<@Nullable Object> row = Objects.requireNonNull(query(table.selectLargestRowid(), List.of()));
+        long largest = row.getFirst() instanceof Long rowid ? rowid : Long.MIN_VALUE;
+        return rowid -> rowid > largest || rowid == ConflictQueries.UNKNOWN_ROWID;
     }
 
     /** Returns the identity of the row that the reported values conflict with, or null if there is none. */

@@ -38,6 +38,8 @@ final class WatchedTable {
 
     final ConflictQueries conflicts;
 
+    /** Whether its stored rows are compared with the {@link AnnouncedRows}. */
+    final boolean confirmsRows;
     /** Whether an UPDATE OR REPLACE may store a default in the key, which a BEFORE trigger doesn't see. */
     final boolean keyHasDefault;
     /** Whether its rows can't be listed, for example because its columns have taken all names of the rowid. */
@@ -52,6 +54,7 @@ final class WatchedTable {
     private final String selectAll;
     private final String selectByRowid;
     private final String selectByKey;
+    private final String selectLargestRowid;
 
     /** Returns null if there is no ordinary table of that name. */
     static @Nullable WatchedTable describe(SQLiteConnection connection, String name, Rules rules) throws SQLException {
@@ -72,6 +75,7 @@ final class WatchedTable {
 
     private WatchedTable(String name, TableDefinition definition, Rules rules) {
         this.name = name;
+        confirmsRows = rules.confirmsStoredRows();
         columns = definition.columns();
         List<TableColumn> keyColumns = definition.keyColumns();
         List<String> key = keyColumns.stream().map(TableColumn::name).toList();
@@ -96,6 +100,7 @@ final class WatchedTable {
                 stored.stream().map(Token::quoted).collect(Collectors.joining(", ", "SELECT " + rowidSql + ", ", from));
         selectByRowid = selectAll + ConflictQueries.whereRowid(rowidSql);
         selectByKey = primary == null ? selectByRowid : selectAll + conflicts.where(primary, this::keyParameter);
+        selectLargestRowid = "SELECT max(" + rowidSql + ")" + from;
     }
 
     private static List<String> storedNames(List<TableColumn> columns) {
@@ -122,6 +127,10 @@ final class WatchedTable {
 
     String selectAll() {
         return selectAll;
+    }
+
+    String selectLargestRowid() {
+        return selectLargestRowid;
     }
 
     /** Returns the query for the row with a key, as {@link #keyOf} returns it. It compares with the key's collation. */

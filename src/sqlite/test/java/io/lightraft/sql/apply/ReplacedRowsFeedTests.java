@@ -127,6 +127,66 @@ class ReplacedRowsFeedTests {
         assertThat(run("REPLACE INTO t VALUES(3, NULL)")).containsExactly("t reset.");
     }
 
+    /** With a trigger on the table, SQLite evaluates the rowid once for the trigger, and again for the row. */
+    @ParameterizedTest
+    @ValueSource(strings = {"random() % 3", "abs(random() % 3)", "CASE WHEN random() > 0 THEN 1 END"})
+    void aRowidThatIsDrawnAgainGivesTheReplacedRowOrAReset(String rowid) {
+        run(
+                "CREATE TABLE t(id INTEGER PRIMARY KEY, a, b)",
+                "INSERT INTO t(id) VALUES(-2), (-1), (0), (1), (2)",
+                "PRAGMA watch = t");
+
+        for (int i = 0; i < 40; i++) {
+            List<String> copy = new ArrayList<>(rows());
+            Position start = FeedText.read(node, StoredChanges::newest);
+
+            if (!run("REPLACE INTO t VALUES(%s, %d, 0)".formatted(rowid, i)).equals(List.of("t reset."))) {
+                FeedText.changes(node, start).forEach(change -> follow(change, copy));
+                assertThat(copy).containsExactlyInAnyOrderElementsOf(rows());
+            }
+        }
+    }
+
+    private List<String> replaceWithTriggerThatSets(String column) {
+        run(
+                "CREATE TABLE t(id INTEGER PRIMARY KEY, a, b, edited, UNIQUE(a, b))",
+                "INSERT INTO t VALUES(1, 0, 0, 0), (2, 1, 1, 0)",
+                "CREATE TRIGGER own BEFORE UPDATE OF a ON t BEGIN UPDATE t SET %s = 1 WHERE id = old.id; END"
+                        .formatted(column),
+                "PRAGMA watch = t");
+        return run("UPDATE OR REPLACE t SET a = 1 WHERE id = 1");
+    }
+
+    @Test
+    void aTriggerThatRewritesAUniqueValueOfItsOwnRowGivesAReset() {
+        assertThat(replaceWithTriggerThatSets("b")).containsExactly("t reset.");
+    }
+
+    @Test
+    void aTriggerThatRewritesAnotherValueOfItsOwnRowGivesTheRow() {
+        assertThat(replaceWithTriggerThatSets("edited")).containsExactly("t u (1,0,0,0) (1,1,0,1).");
+    }
+
+    @Test
+    void rulesOfVersion10StillMissTheRowAsTheNodesOfThatReleaseDo() {
+        node.bootstrap(new StateMachine.AppliedPosition(1, 1, ConfState.ofVoters(List.of(1L, 2L))));
+        node.apply(List.of(new Log(1).entry(new Command.RaiseRules(10))));
+
+        assertThat(replaceWithTriggerThatSets("b")).containsExactly("t u (1,0,0,0) (1,1,1,0).");
+    }
+
+    @Test
+    void writesThatAreNestedOrSkippedGiveNoReset() {
+        run(
+                "CREATE TABLE t(id INTEGER PRIMARY KEY, a UNIQUE)",
+                "CREATE TRIGGER copy BEFORE INSERT ON t WHEN new.a = 'x' BEGIN INSERT INTO t(a) VALUES('y'); END",
+                "CREATE TRIGGER skip BEFORE INSERT ON t WHEN new.a = 1 BEGIN SELECT RAISE(IGNORE); END",
+                "PRAGMA watch = t");
+
+        assertThat(run("REPLACE INTO t(a) VALUES" + "(1), ".repeat(1100) + "('x')"))
+                .containsExactly("t c (1,'y')", "t c (2,'x').");
+    }
+
     static long[] seeds() {
         return Seeds.upTo(10);
     }
