@@ -156,29 +156,30 @@ class GeneratedFeedTests {
                         .as("%s; %s", table, context)
                         .isEqualTo(content);
             }
-            if (!outdated.isEmpty()) {
-                schema = Queries.list(
-                        reader, "SELECT sql FROM sqlite_schema WHERE tbl_name GLOB 't?'", row -> "" + row.getString(1));
-            }
+            schema = Queries.list(
+                    reader, "SELECT sql FROM sqlite_schema WHERE tbl_name GLOB 't?'", row -> "" + row.getString(1));
         }
     }
 
     /** Only a change to the schema may give a reset, or a REPLACE of NULL whose effect is not known beforehand. */
     private boolean mayReset(Command command) {
-        StringBuilder sql = new StringBuilder();
-        command.forEachStatement(statement -> sql.append(statement.sql()));
+        List<String> statements = new ArrayList<>();
+        command.forEachStatement(statement -> statements.add(statement.sql()));
+        List<String> definitions =
+                Stream.concat(schema.stream(), statements.stream()).toList();
         return command instanceof Command.Load
-                || sql.indexOf(" TABLE ") >= 0
+                || statements.stream().anyMatch(sql -> sql.contains(" TABLE "))
                 || schema.stream()
                         .anyMatch(table -> table.matches(".*(random|NOT NULL.* g AS \\(.{5}\\)( STORED)? UNIQUE).*"))
-                || FeedWorkload.TABLES.stream().anyMatch(this::indexComputesWithDefault);
+                || FeedWorkload.TABLES.stream().anyMatch(table -> indexComputesWithDefault(table, definitions));
     }
 
     /** Only storing a default gives it the column's type, so such an index's conflicts are not known beforehand. */
-    private boolean indexComputesWithDefault(String table) {
+    private static boolean indexComputesWithDefault(String table, List<String> definitions) {
         String definition = "CREATE TABLE \"?" + table + ".* a NOT NULL DEFAULT .*";
         String index = "CREATE UNIQUE INDEX .* ON \"?" + table + ".*(lower\\(a\\)|WHERE a ).*";
-        return Stream.of(definition, index).allMatch(pattern -> schema.stream().anyMatch(sql -> sql.matches(pattern)));
+        return Stream.of(definition, index)
+                .allMatch(pattern -> definitions.stream().anyMatch(sql -> sql.matches(pattern)));
     }
 
     /** Applies a change to the copy, and returns its key. */
