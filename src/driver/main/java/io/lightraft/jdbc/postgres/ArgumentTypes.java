@@ -51,7 +51,7 @@ final class ArgumentTypes {
 
     static {
         row("ABS SIGN FLOOR CEIL CEILING SQRT EXP LN LOG10 DEGREES RADIANS VARIANCE", Takes.NUMBER);
-        row("SIN COS TAN ASIN ACOS ATAN SINH COSH TANH ASINH ACOSH ATANH", Takes.NUMBER);
+        row("SIN COS TAN COT ASIN ACOS ATAN SINH COSH TANH ASINH ACOSH ATANH", Takes.NUMBER);
         row("MOD POWER POW LOG ATAN2", Takes.NUMBER, Takes.NUMBER);
         row("ROUND TRUNC", Takes.NUMBER, Takes.INTEGER);
         row("SUM AVG", Takes.AMOUNT);

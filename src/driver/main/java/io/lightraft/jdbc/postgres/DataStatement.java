@@ -701,8 +701,8 @@ final class DataStatement implements DialectRules, Expressions.Context {
     }
 
     @Override
-    public void computesWith(int parameter) {
-        parameters.computed.add(parameter);
+    public void readsAs(int parameter, DataType type) {
+        parameters.readAs.putIfAbsent(parameter, type);
     }
 
     @Override

@@ -117,8 +117,8 @@ final class Expressions {
         /** Notes that a parameter's value must be one of a type. */
         default void expects(Parameter parameter, DataType type) {}
 
-        /** Notes that a parameter is computed with, so that a String must spell a number. */
-        default void computesWith(int parameter) {}
+        /** Notes that a parameter meets a number or a boolean, so that a String must be read as one. */
+        default void readsAs(int parameter, DataType type) {}
 
         /** Refuses a text that is no label of another value's enum, if that has one. */
         default void requireLabel(String text, Expression other) throws SQLException {}

@@ -60,6 +60,21 @@ final class ParameterCasts {
         }
     }
 
+    /** Returns the number or boolean that a text spells, in the class that suits a type. */
+    static Object spelledBy(String text, DataType type) throws SQLException {
+        Literals.require(text, type.is(Kind.BOOLEAN) ? type : DataType.NUMERIC);
+        if (type.is(Kind.BOOLEAN)) {
+            return Casts.isTrue(text);
+        }
+        BigDecimal number = Decimals.parse(text.strip()).orElseThrow();
+        if (type.isSingle()) {
+            return number.floatValue();
+        } else if (number.scale() == 0 && number.toBigInteger().bitLength() < Long.SIZE) {
+            return number.longValueExact();
+        }
+        return number;
+    }
+
     /** Returns what is sent for a value that is cast to a type, unless it is sent as it is. */
     static Optional<Object> sentValue(@Nullable Object given, DataType type, DateTimes dateTimes) throws SQLException {
         if (given != null && type.isSingle() && !(given instanceof Float)) {

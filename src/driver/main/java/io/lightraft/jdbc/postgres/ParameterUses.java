@@ -59,8 +59,8 @@ final class ParameterUses {
     /** Those that meet wall times or times of day, and give them their own type if they have an offset. */
     final Set<Integer> withOffset = new HashSet<>();
 
-    /** Those in which SQLite would read a word as 0. They may be dates, so no type is expected of them. */
-    final Set<Integer> computed = new HashSet<>();
+    /** The numbers and booleans that they meet. There SQLite would read a word as 0, or sort digits after any number. */
+    final Map<Integer, DataType> readAs = new HashMap<>();
 
     /** The types to which they are cast, also implicitly. */
     final Map<Integer, DataType> cast = new HashMap<>();
@@ -78,11 +78,6 @@ final class ParameterUses {
     }
 
     void check(IntFunction<@Nullable Object> values, DateTimes dateTimes) throws SQLException {
-        for (int number : computed) {
-            if (values.apply(number) instanceof String text) {
-                Literals.require(text, DataType.NUMERIC);
-            }
-        }
         for (Map.Entry<Integer, Expected> use : expected.entrySet()) {
             Object value = values.apply(use.getKey());
             Literals.requireOfParameter(value, use.getValue().type, dateTimes);
@@ -94,10 +89,25 @@ final class ParameterUses {
 
     /** @param known the types without which the statement was refused */
     Reading read(IntFunction<@Nullable Object> values, ParameterTypes known, DateTimes dateTimes) throws SQLException {
-        if (!dependsOnValues && known.types().isEmpty()) {
-            return new Reading(known, Map.of());
+        Map<Integer, Object> spelled = new HashMap<>();
+        for (Map.Entry<Integer, DataType> use : readAs.entrySet()) {
+            if (values.apply(use.getKey()) instanceof String string) {
+                spelled.put(use.getKey(), ParameterCasts.spelledBy(string, use.getValue()));
+            }
         }
-        Map<Integer, Object> castValues = new HashMap<>();
+        if (!dependsOnValues && known.types().isEmpty()) {
+            return new Reading(known, spelled);
+        }
+        return read(number -> spelled.getOrDefault(number, values.apply(number)), spelled, known, dateTimes);
+    }
+
+    private Reading read(
+            IntFunction<@Nullable Object> values,
+            Map<Integer, Object> spelled,
+            ParameterTypes known,
+            DateTimes dateTimes)
+            throws SQLException {
+        Map<Integer, Object> castValues = new HashMap<>(spelled);
         for (Map.Entry<Integer, DataType> use : cast.entrySet()) {
             ParameterCasts.sentValue(values.apply(use.getKey()), use.getValue(), dateTimes)
                     .ifPresent(value -> castValues.put(use.getKey(), value));

@@ -12,6 +12,7 @@ import io.lightraft.jdbc.syntax.Expression.Collate;
 import io.lightraft.jdbc.syntax.Expression.Like;
 import io.lightraft.jdbc.syntax.Expression.Literal;
 import io.lightraft.jdbc.syntax.Expression.Parameter;
+import io.lightraft.jdbc.syntax.Expression.Reference;
 import io.lightraft.jdbc.syntax.Expression.Row;
 import io.lightraft.jdbc.syntax.Expression.Unary;
 import io.lightraft.jdbc.syntax.Names;
@@ -69,7 +70,7 @@ final class TypeChecks {
             requireCondition(condition);
         }
         for (Expression number : numbersOf(node)) {
-            types.typed(number).parameters().forEach(expressions.context::computesWith);
+            readAs(number, DataType.NUMERIC);
         }
         if (node instanceof Unary sign && "+-".contains(sign.operator())) {
             requireOperands(sign, type -> type.isNumber() || type.is(Kind.INTERVAL));
@@ -84,6 +85,9 @@ final class TypeChecks {
         } else if (node instanceof Call call) {
             calls.require(call);
             unify(call, call.function().equals("ARRAY") ? call.arguments() : call.choices());
+            if (call.function().equals("NULLIF")) {
+                readAsCommonType(call.arguments());
+            }
         } else if (node instanceof Cast cast && isArrayOfIntervals(cast)) {
             throw new Refusal(cast.type(), "Keep the seconds of each interval.");
         } else if (node instanceof Cast cast && textOf(cast.value()).isPresent()) {
@@ -132,10 +136,20 @@ final class TypeChecks {
         return node instanceof Unary not && not.operator().equals("NOT") ? List.of(not.operand()) : List.of();
     }
 
-    /** Beside a time or JSON, what is added or subtracted may be a text. */
+    /** Beside a time of day, a timestamp or JSON, what is added or subtracted may be a text. */
     private List<Expression> numbersOf(Syntax node) throws SQLException {
         return switch (node) {
+            case Call call when call.function().equals("MAKE_INTERVAL") -> call.arguments();
+            case Call call
+            when call.function().equals("GENERATE_SERIES") ->
+                types.of(call).is(Kind.TIMESTAMP) ? List.of() : call.arguments();
             case Call call -> ArgumentTypes.numbersOf(call);
+            case Cast cast
+            when types.isSqlites(cast) && DataType.of(cast.type()).isNumber() -> List.of(cast.value());
+            case Binary named when named.operator().equals("=>") -> List.of(named.right());
+            case Binary shift
+            when shift.isArithmetic() && types.of(shift).is(Kind.DATE) ->
+                List.of(types.of(shift.left()).is(Kind.DATE) ? shift.right() : shift.left());
             case Unary sign when sign.operator().matches("[-+~]") -> List.of(sign.operand());
             case Binary operation
             when operation.operator().matches("[*/%&|]|<<|>>")
@@ -148,6 +162,19 @@ final class TypeChecks {
     private boolean mayBeNumber(Expression value) throws SQLException {
         DataType type = types.of(value);
         return type.isNumber() || type.is(Kind.UNKNOWN);
+    }
+
+    private void readAs(Expression value, DataType type) throws SQLException {
+        if (type.isNumber() || type.is(Kind.BOOLEAN)) {
+            types.typed(value).parameters().forEach(parameter -> expressions.context.readsAs(parameter, type));
+        }
+    }
+
+    private void readAsCommonType(List<Expression> values) throws SQLException {
+        Typed common = types.oneOf(values);
+        for (Expression value : common.isCertain() ? values : List.<Expression>of()) {
+            readAs(value, common.type());
+        }
     }
 
     private static List<Expression> choicesOf(Expression value) {
@@ -169,6 +196,7 @@ final class TypeChecks {
                     Invalid.TYPE_MISMATCH,
                     "The condition " + tree.source(condition) + " is not a boolean. Compare it with a value.");
         }
+        readAs(condition, DataType.BOOLEAN);
     }
 
     private void requireCollatable(Expression value) throws SQLException {
@@ -287,12 +315,24 @@ final class TypeChecks {
 
     private void requireBeside(Expression constant, Expression other) throws SQLException {
         Typed typed = types.typed(other);
+        if (typed.isCertain() && !(constant.bare() instanceof Parameter && isStoredColumn(other))) {
+            readAs(constant, typed.type());
+        }
         if (constant.bare() instanceof Parameter parameter && typed.isCertain()) {
             expressions.context.expects(parameter, typed.type());
         } else if (textOf(constant).isPresent() && typed.isCertain()) {
             Literals.requireForColumn(textOf(constant).get(), typed.type());
             expressions.context.requireLabel(textOf(constant).get(), other);
         }
+    }
+
+    /** A parameter beside one is converted as that column's values are. */
+    private boolean isStoredColumn(Expression value) throws SQLException {
+        return value.bare() instanceof Reference name
+                && !types.isComputedElsewhere(name)
+                && expressions.names.resolve(name).stream()
+                        .flatMap(column -> column.origins().stream())
+                        .allMatch(Names.Stored.class::isInstance);
     }
 
     /** Requires that a text, if it is one, is a value of another expression's type. */
@@ -337,6 +377,7 @@ final class TypeChecks {
             }
             first = first == null && types.typed(choice).isCertain() ? choice : first;
         }
+        readAsCommonType(choices);
         Typed common = types.oneOf(choices);
         for (Expression choice : common.isCertain() ? choices : List.<Expression>of()) {
             if (textOf(choice).isPresent()) {

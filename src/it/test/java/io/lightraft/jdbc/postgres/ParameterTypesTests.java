@@ -233,6 +233,15 @@ class ParameterTypesTests {
                 "WITH RECURSIVE s(x, i) AS (SELECT ?, 1 UNION ALL SELECT x * 2, i + 1 FROM s WHERE i < 3) SELECT max(x) FROM s",
                 "SELECT max(?) + 1",
                 "SELECT first_value(?) OVER () + 1",
+                "SELECT date '2026-03-01' + ?",
+                "SELECT date '2026-03-01' - ?",
+                "SELECT date '2026-03-01' + make_interval(days => ?)",
+                "SELECT date '2026-03-01' + make_interval(0, ?)",
+                "SELECT max(i) FROM generate_series(0, ?) i",
+                "SELECT max(i) FROM generate_series(?, 3) i",
+                "SELECT CAST((SELECT ?) AS int)",
+                "SELECT CAST(coalesce(?, NULL) AS numeric)",
+                "SELECT cot(?)",
                 "SELECT abs(?)",
                 "SELECT left('a1b2c', ?)",
                 "SELECT substring('a1b2c' FROM ? + 1)",
@@ -242,6 +251,48 @@ class ParameterTypesTests {
         assertThat(answer(lightraft, sql, "2")).isNotNull();
 
         assertThatThrownBy(() -> answer(postgres, sql, "abc")).isInstanceOf(SQLException.class);
+        assertThatThrownBy(() -> answer(lightraft, sql, "abc")).hasMessageContaining("abc");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT count(*) FROM sale WHERE ?",
+                "SELECT count(*) FROM sale WHERE n > 0 AND (SELECT ?)",
+                "SELECT CASE WHEN ? THEN 1 ELSE 0 END",
+                "SELECT NOT ?",
+                "SELECT ? IS TRUE",
+                "SELECT (n > 7) = ? FROM sale"
+            })
+    void aStringThatMeetsABooleanIsReadAsOne(String sql) throws SQLException {
+        assertThat(answer(lightraft, sql, "true")).isEqualTo(answer(postgres, sql, true));
+
+        assertThatThrownBy(() -> answer(lightraft, sql, "abc")).hasMessageContaining("abc");
+    }
+
+    /** SQLite sorts a text after all numbers, unless it is compared with a column. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT count(*) * 200 > ? FROM sale",
+                "SELECT n + 0 = ? FROM sale",
+                "SELECT 100 = ?",
+                "SELECT price * 2 > ? FROM sale",
+                "SELECT weight * 2 > ? FROM sale",
+                "SELECT n + 0 IN (?, 7) FROM sale",
+                "SELECT n + 1 BETWEEN ? AND 200 FROM sale",
+                "SELECT n + 0 = (SELECT ?) FROM sale",
+                "SELECT count(*) FROM (SELECT n + 0 AS m FROM sale) s WHERE m = ?",
+                "SELECT count(*) FROM (SELECT 100 AS m) s WHERE m = ?",
+                "SELECT greatest(cents, ?) FROM sale",
+                "SELECT coalesce(?, n) = 100 FROM sale",
+                "SELECT nullif(n, ?) FROM sale",
+                "SELECT CASE n + 0 WHEN ? THEN 1 END FROM sale",
+                "SELECT count(*) FROM (SELECT n FROM sale UNION SELECT ?) s"
+            })
+    void aStringThatMeetsANumberIsReadAsOne(String sql) throws SQLException {
+        assertThat(answer(lightraft, sql, "100")).isEqualTo(answer(postgres, sql, 100));
+
         assertThatThrownBy(() -> answer(lightraft, sql, "abc")).hasMessageContaining("abc");
     }
 
