@@ -97,6 +97,13 @@ final class ArgumentTypes {
                 .toList();
     }
 
+    /** Returns the arguments that are booleans. */
+    static List<Expression> conditionsOf(Call call) {
+        return ROWS.getOrDefault(call.function(), List.of()).equals(List.of(Takes.BOOLEAN))
+                ? call.arguments()
+                : List.of();
+    }
+
     /** The translation or the node refuses a call that has too few arguments. */
     static void require(Call call, Types types, SyntaxTree tree) throws SQLException {
         List<Takes> row = ROWS.get(call.function());

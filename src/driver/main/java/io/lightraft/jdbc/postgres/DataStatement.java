@@ -701,7 +701,7 @@ final class DataStatement implements DialectRules, Expressions.Context {
     }
 
     @Override
-    public void readsAs(int parameter, DataType type) {
+    public void readsAs(Types.Passed parameter, DataType type) {
         parameters.readAs.putIfAbsent(parameter, type);
     }
 

@@ -118,7 +118,7 @@ final class Expressions {
         default void expects(Parameter parameter, DataType type) {}
 
         /** Notes that a parameter meets a number or a boolean, so that a String must be read as one. */
-        default void readsAs(int parameter, DataType type) {}
+        default void readsAs(Types.Passed parameter, DataType type) {}
 
         /** Refuses a text that is no label of another value's enum, if that has one. */
         default void requireLabel(String text, Expression other) throws SQLException {}

@@ -7,6 +7,7 @@ import io.lightraft.jdbc.syntax.Name;
 import io.lightraft.jdbc.syntax.Span;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 
 /** Changes the case of all letters. The node's functions for that call Java, and SQLite's own know only ASCII. */
 enum LetterCase {
@@ -39,7 +40,15 @@ enum LetterCase {
 
     /** A column is cheap to repeat. An index serves only the SQL that it has. */
     private boolean sparesJava(Expressions expressions, Expression value) throws SQLException {
-        Call indexed = new Call(Span.NOWHERE, Name.key(forAny), Span.NOWHERE, List.of(value), List.of(), false, false);
+        Call indexed = new Call(
+                Span.NOWHERE,
+                Name.key(forAny),
+                Span.NOWHERE,
+                List.of(value),
+                List.of(),
+                Optional.empty(),
+                false,
+                false);
         return expressions.context.knowsIndexesOf(value)
                 && expressions.types.of(value).is(Kind.TEXT)
                 && !expressions.tree.namesIndex(value)

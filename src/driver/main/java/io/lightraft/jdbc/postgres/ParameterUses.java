@@ -60,7 +60,7 @@ final class ParameterUses {
     final Set<Integer> withOffset = new HashSet<>();
 
     /** The numbers and booleans that they meet. There SQLite would read a word as 0, or sort digits after any number. */
-    final Map<Integer, DataType> readAs = new HashMap<>();
+    final Map<Types.Passed, DataType> readAs = new HashMap<>();
 
     /** The types to which they are cast, also implicitly. */
     final Map<Integer, DataType> cast = new HashMap<>();
@@ -89,16 +89,28 @@ final class ParameterUses {
 
     /** @param known the types without which the statement was refused */
     Reading read(IntFunction<@Nullable Object> values, ParameterTypes known, DateTimes dateTimes) throws SQLException {
-        Map<Integer, Object> spelled = new HashMap<>();
-        for (Map.Entry<Integer, DataType> use : readAs.entrySet()) {
-            if (values.apply(use.getKey()) instanceof String string) {
-                spelled.put(use.getKey(), ParameterCasts.spelledBy(string, use.getValue()));
-            }
-        }
+        Map<Integer, Object> spelled = readStrings(values);
         if (!dependsOnValues && known.types().isEmpty()) {
             return new Reading(known, spelled);
         }
         return read(number -> spelled.getOrDefault(number, values.apply(number)), spelled, known, dateTimes);
+    }
+
+    private Map<Integer, Object> readStrings(IntFunction<@Nullable Object> values) throws SQLException {
+        Map<Integer, Object> spelled = new HashMap<>();
+        for (Map.Entry<Types.Passed, DataType> use : readAs.entrySet()) {
+            int number = use.getKey().number();
+            if (!(values.apply(number) instanceof String string)) {
+                continue;
+            } else if (use.getKey().isColumn()) {
+                throw Invalid.statement(
+                        Invalid.TYPE_MISMATCH,
+                        "Parameter " + number + " is a String, but its column is used as "
+                                + use.getValue().name() + ". Cast it in the subquery.");
+            }
+            spelled.put(number, ParameterCasts.spelledBy(string, use.getValue()));
+        }
+        return spelled;
     }
 
     private Reading read(

@@ -84,6 +84,9 @@ final class TypeChecks {
             unify(choice, choice.results());
         } else if (node instanceof Call call) {
             calls.require(call);
+            for (Expression truth : ArgumentTypes.conditionsOf(call)) {
+                readAs(truth, DataType.BOOLEAN);
+            }
             unify(call, call.function().equals("ARRAY") ? call.arguments() : call.choices());
             if (call.function().equals("NULLIF")) {
                 readAsCommonType(call.arguments());
@@ -127,6 +130,8 @@ final class TypeChecks {
             return delete.where().stream().toList();
         } else if (node instanceof Upsert upsert) {
             return upsert.where().stream().toList();
+        } else if (node instanceof Call call) {
+            return call.filter().stream().toList();
         } else if (node instanceof Case choice && choice.operand().isEmpty()) {
             return choice.whens();
         } else if (node instanceof Binary both

@@ -48,13 +48,20 @@ final class Types {
     }
 
     /**
+     * A parameter whose value is passed on.
+     *
+     * @param isColumn whether it goes through a subquery's column, which may have other uses
+     */
+    record Passed(int number, boolean isColumn) {}
+
+    /**
      * @param places the most that the exact value has behind its point, if that is known
      * @param isComputed whether floating point may have left an error in it
      * @param isGuessed whether it comes from SQLite's SQL, in which a text may stand for a date, and an integer for a
      *     boolean. No statement is refused for such a type
-     * @param parameters the numbers of those whose value it may be, also through a choice or a subquery
+     * @param parameters those whose value it may be, also through a choice or a subquery
      */
-    record Typed(DataType type, OptionalInt places, boolean isComputed, boolean isGuessed, Set<Integer> parameters) {
+    record Typed(DataType type, OptionalInt places, boolean isComputed, boolean isGuessed, Set<Passed> parameters) {
 
         Typed(DataType type, OptionalInt places, boolean isComputed) {
             this(type, places, isComputed, /* isGuessed= */ false, Set.of());
@@ -70,7 +77,17 @@ final class Types {
         }
 
         Typed from(Parameter parameter) {
-            return new Typed(type, places, isComputed, isGuessed, Set.of(parameter.number()));
+            return new Typed(
+                    type, places, isComputed, isGuessed, Set.of(new Passed(parameter.number(), /* isColumn= */ false)));
+        }
+
+        /** Returns the type of a name for it. If it has a type, its parameters have been given that already. */
+        Typed asColumn() {
+            Set<Passed> untyped = parameters.stream()
+                    .filter(_ -> type.is(Kind.UNKNOWN))
+                    .map(passed -> new Passed(passed.number, /* isColumn= */ true))
+                    .collect(Collectors.toUnmodifiableSet());
+            return new Typed(type, places, isComputed, isGuessed, untyped);
         }
 
         /** Whether PostgreSQL would have this type too. */
@@ -251,7 +268,7 @@ final class Types {
         return switch (value) {
             case Reference reference -> {
                 Optional<Names.Column> column = names.resolve(reference);
-                yield column.isPresent() ? typed(column.get()) : UNKNOWN;
+                yield column.isPresent() ? typed(column.get()).asColumn() : UNKNOWN;
             }
             case Literal literal -> Typed.of(ofLiteral(literal));
             case Parameter parameter ->

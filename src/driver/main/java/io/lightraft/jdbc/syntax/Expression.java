@@ -193,6 +193,7 @@ public sealed interface Expression extends Syntax {
      *
      * @param function in upper case
      * @param modifiers the expressions in its ORDER BY, FILTER and OVER
+     * @param filter the one of them that is its FILTER's condition
      */
     record Call(
             Span span,
@@ -200,6 +201,7 @@ public sealed interface Expression extends Syntax {
             Span nameSpan,
             List<Expression> arguments,
             List<Expression> modifiers,
+            Optional<Expression> filter,
             boolean isDistinct,
             boolean isWindow)
             implements Expression {

@@ -340,7 +340,8 @@ final class ExpressionParser {
     }
 
     private Call special(int start, String function, List<Expression> arguments) {
-        return new Call(in.since(start), function, in.since(start), arguments, List.of(), false, false);
+        return new Call(
+                in.since(start), function, in.since(start), arguments, List.of(), Optional.empty(), false, false);
     }
 
     private Call sequenceCall(int start, String function, String sequence, Span place) {
@@ -433,8 +434,10 @@ final class ExpressionParser {
 
     private Call restOfCall(Name name, List<Expression> arguments, List<Expression> modifiers, boolean isDistinct)
             throws SQLException {
+        Optional<Expression> filter = Optional.empty();
         if (in.accept("FILTER", "(", "WHERE")) {
-            modifiers.add(expression());
+            filter = Optional.of(expression());
+            modifiers.add(filter.get());
             in.expect(")");
         }
         boolean isWindow = (in.word(1).equals("(") || in.seesName(1)) && in.accept("OVER");
@@ -444,7 +447,14 @@ final class ExpressionParser {
             in.name();
         }
         return new Call(
-                in.since(name.whole().start()), name.key(), name.whole(), arguments, modifiers, isDistinct, isWindow);
+                in.since(name.whole().start()),
+                name.key(),
+                name.whole(),
+                arguments,
+                modifiers,
+                filter,
+                isDistinct,
+                isWindow);
     }
 
     private Expression argument() throws SQLException {

@@ -228,9 +228,6 @@ class ParameterTypesTests {
                 "SELECT n + coalesce(?, ?) FROM sale",
                 "SELECT n * CASE WHEN ? <> '' THEN ? END FROM sale",
                 "SELECT n + (SELECT ?) FROM sale",
-                "SELECT x + 1 FROM (SELECT ? AS x) s",
-                "WITH s(x) AS (VALUES (?), (?)) SELECT sum(x) FROM s",
-                "WITH RECURSIVE s(x, i) AS (SELECT ?, 1 UNION ALL SELECT x * 2, i + 1 FROM s WHERE i < 3) SELECT max(x) FROM s",
                 "SELECT max(?) + 1",
                 "SELECT first_value(?) OVER () + 1",
                 "SELECT date '2026-03-01' + ?",
@@ -261,6 +258,8 @@ class ParameterTypesTests {
                 "SELECT count(*) FROM sale WHERE n > 0 AND (SELECT ?)",
                 "SELECT CASE WHEN ? THEN 1 ELSE 0 END",
                 "SELECT NOT ?",
+                "SELECT bool_or(?)",
+                "SELECT count(*) FILTER (WHERE ?) FROM sale",
                 "SELECT ? IS TRUE",
                 "SELECT (n > 7) = ? FROM sale"
             })
@@ -288,12 +287,30 @@ class ParameterTypesTests {
                 "SELECT coalesce(?, n) = 100 FROM sale",
                 "SELECT nullif(n, ?) FROM sale",
                 "SELECT CASE n + 0 WHEN ? THEN 1 END FROM sale",
-                "SELECT count(*) FROM (SELECT n FROM sale UNION SELECT ?) s"
+                "SELECT count(*) FROM (SELECT n FROM sale UNION SELECT ?) s",
+                "SELECT max(n) + 1 FROM (SELECT n FROM sale UNION SELECT ?) s"
             })
     void aStringThatMeetsANumberIsReadAsOne(String sql) throws SQLException {
         assertThat(answer(lightraft, sql, "100")).isEqualTo(answer(postgres, sql, 100));
 
         assertThatThrownBy(() -> answer(lightraft, sql, "abc")).hasMessageContaining("abc");
+    }
+
+    /** Such a column may be used as a text too, so its value can't be converted. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT x, x = n + 0 FROM sale, (SELECT ? AS x) s",
+                "SELECT x + 1 FROM (SELECT ? AS x) s",
+                "SELECT 1 + (SELECT x FROM (SELECT ? AS x) s)",
+                "WITH s(x) AS (VALUES (?), (?)) SELECT sum(x) FROM s",
+                "WITH RECURSIVE s(x, i) AS (SELECT ?, 1 UNION ALL SELECT x * 2, i + 1 FROM s WHERE i < 3) SELECT max(x) FROM s"
+            })
+    void aStringInASubquerysColumnIsNoNumber(String sql) throws SQLException {
+        assertThat(answer(lightraft, sql, 7)).isEqualTo(answer(postgres, sql, 7));
+
+        assertThatThrownBy(() -> answer(postgres, sql, "007")).isInstanceOf(SQLException.class);
+        assertThatThrownBy(() -> answer(lightraft, sql, "007")).hasMessageContaining("Cast it in the subquery");
     }
 
     @Test

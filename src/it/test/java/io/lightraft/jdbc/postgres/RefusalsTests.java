@@ -10,6 +10,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -118,7 +119,7 @@ class RefusalsTests {
                 .contains("SQRT", "REGEXP_REPLACE")
                 .allSatisfy(name -> assertThat(SqliteFunctions.contains(name))
                         .as(name)
-                        .isNotEqualTo(
-                                Signatures.has(new Call(nowhere, name, nowhere, List.of(), List.of(), false, false))));
+                        .isNotEqualTo(Signatures.has(new Call(
+                                nowhere, name, nowhere, List.of(), List.of(), Optional.empty(), false, false))));
     }
 }
