@@ -44,7 +44,7 @@ class GeneratedUndoTests {
             "DELETE FROM team WHERE id > #",
             "DELETE FROM member WHERE score < #",
             "UPDATE OR IGNORE team SET name = 'n' || (substr(name, 2) + 1)",
-            "UPDATE OR REPLACE team SET name = 'n#' WHERE id > #",
+            "UPDATE OR REPLACE member SET code = 'm#' WHERE score > #",
             "UPDATE OR IGNORE team SET id = id + #",
             "UPDATE member SET team = (SELECT max(id) FROM team), score = score * 1.1",
             "UPDATE OR IGNORE member SET code = 'm' || (substr(code, 2) + 1)",
@@ -84,6 +84,7 @@ class GeneratedUndoTests {
         }
     }
 
+    /** SQLite leaves an orphan if UPDATE OR REPLACE deletes the parent of its row. Only a trigger may still do that. */
     @Tag("thorough")
     @Test
     void aRowThatTheMistakeHasMadeAnOrphanIsRestoredWithoutItsParent() throws IOException {
@@ -91,7 +92,9 @@ class GeneratedUndoTests {
             long mistake = db.run(
                     "CREATE TABLE team(id INTEGER PRIMARY KEY, name UNIQUE, parent REFERENCES team ON DELETE SET NULL)",
                     "INSERT INTO team VALUES(1, 'old', NULL), (2, 'young', 1)",
-                    "UPDATE OR REPLACE team SET name = 'same'");
+                    "CREATE VIEW names AS SELECT name FROM team",
+                    "CREATE TRIGGER one INSTEAD OF INSERT ON names BEGIN UPDATE OR REPLACE team SET name = new.name; END",
+                    "INSERT INTO names VALUES('same')");
             db.run("INSERT INTO team VALUES(3, 'old', NULL)");
             assertThat(db.rows("SELECT * FROM team ORDER BY id")).isEqualTo("2,same,1 3,old,null");
 
@@ -104,12 +107,10 @@ class GeneratedUndoTests {
     private static void undoOneMistake(UndoFixture db, Random random, String where) throws IOException {
         Map<String, String> before;
         Map<String, String> after;
-        Set<List<Object>> orphans;
         String mistake;
         do {
             write(db, random, 30);
             before = rows(db);
-            orphans = new HashSet<>(orphans(db));
             mistake = attempt(db, random, MISTAKES);
             after = rows(db);
         } while (after.equals(before));
@@ -119,7 +120,6 @@ class GeneratedUndoTests {
         String script = db.script(index, Undo.WHOLE_ENTRY);
         write(db, random, laterWrites);
         Map<String, String> live = rows(db);
-        orphans.addAll(orphans(db));
 
         List<String> report = db.load(script);
 
@@ -148,12 +148,9 @@ class GeneratedUndoTests {
         if (live.equals(after)) {
             assertThat(repaired).as(where).isEqualTo(before);
         }
-        assertThat(orphans(db)).as("%s, %s", where, mistake).isSubsetOf(orphans);
-    }
-
-    /** SQLite itself leaves one if UPDATE OR REPLACE deletes the parent of the row that it is updating. */
-    private static List<List<Object>> orphans(UndoFixture db) {
-        return db.sql.rows("PRAGMA foreign_key_check");
+        assertThat(db.sql.rows("PRAGMA foreign_key_check"))
+                .as("%s, %s", where, mistake)
+                .isEmpty();
     }
 
     /** Values written since must stay. The others are back, unless the row is listed. */

@@ -20,6 +20,7 @@ import io.lightraft.sql.function.NodeFunctions;
 import io.lightraft.sql.function.StepBudget;
 import io.lightraft.sql.guard.LargestRowid;
 import io.lightraft.sql.guard.LongTexts;
+import io.lightraft.sql.guard.ReplacingUpdates;
 import io.lightraft.sql.oldentries.AlterConstraint;
 import io.lightraft.sql.oldentries.AlterDialect;
 import io.lightraft.sql.oldentries.ConstraintChanges;
@@ -98,6 +99,7 @@ final class StatementRunner implements AutoCloseable {
     private final Rules rules;
     private final CurrentSchema current;
     private final SchemaTraits traits;
+    private final ReplacingUpdates replacingUpdates;
     private final CurrentSchema.Fact<Map<SchemaObject, Optional<BulkWrite>>> bulkWrites;
     private CommandState command = new CommandState(false, false);
     private long returnableBytes;
@@ -115,6 +117,7 @@ final class StatementRunner implements AutoCloseable {
         schema = new SchemaChanges(writer, rules);
         current = new CurrentSchema(writer.connection());
         traits = new SchemaTraits(current);
+        replacingUpdates = new ReplacingUpdates(writer, current);
         bulkWrites = current.fact(HashMap::new);
         errors = new StatementErrors(writer.file(), rules, budget);
         largest = rules.watchesLargestRowid() ? new LargestRowid(writer, current, rules) : null;
@@ -347,7 +350,12 @@ final class StatementRunner implements AutoCloseable {
         if (violation.isPresent() || largest == null) {
             return violation;
         }
-        return largest.before(head, statement).map(message -> new StatementResult.Failed(SqlErrors.REFUSED, message));
+        Optional<String> refusal =
+                rules.checksReplacingUpdates() ? replacingUpdates.refusal(head, statement.sql()) : Optional.empty();
+        if (refusal.isEmpty()) {
+            refusal = largest.before(head, statement);
+        }
+        return refusal.map(message -> new StatementResult.Failed(SqlErrors.REFUSED, message));
     }
 
     private Optional<StatementResult.Failed> staleness(CachedStatement text) throws SQLException {

@@ -285,4 +285,9 @@ public record Rules(int version) {
     public boolean confirmsStoredRows() {
         return areAtLeast(11);
     }
+
+    /** Whether an UPDATE may not replace rows whose deletion can change its table through a foreign key. */
+    public boolean checksReplacingUpdates() {
+        return areAtLeast(11);
+    }
 }

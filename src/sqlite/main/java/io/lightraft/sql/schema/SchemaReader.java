@@ -2,6 +2,7 @@ package io.lightraft.sql.schema;
 
 import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.connection.StatementCache;
+import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SchemaText;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.Token;
@@ -385,6 +386,14 @@ public final class SchemaReader {
                 .filter(row -> !row.text("on_update").equals(NO_ACTION)
                         || !row.text("on_delete").equals(NO_ACTION))
                 .map(row -> row.text("table"))
+                .toList();
+    }
+
+    /** Returns what a table's foreign keys to one parent do ON DELETE, such as {@code SET NULL}. */
+    public List<String> actionsOnDelete(String table, String parent) throws SQLException {
+        return pragma(Pragma.FOREIGN_KEY_LIST, table).stream()
+                .filter(row -> AsciiCase.lower(row.text("table")).equals(AsciiCase.lower(parent)))
+                .map(row -> row.text("on_delete"))
                 .toList();
     }
 
