@@ -84,7 +84,7 @@ class GeneratedUndoTests {
         }
     }
 
-    /** SQLite leaves an orphan if UPDATE OR REPLACE deletes the parent of its row. Only a trigger may still do that. */
+    /** SQLite leaves an orphan if UPDATE OR REPLACE deletes the parent of its row. In a trigger, that isn't refused. */
     @Tag("thorough")
     @Test
     void aRowThatTheMistakeHasMadeAnOrphanIsRestoredWithoutItsParent() throws IOException {
