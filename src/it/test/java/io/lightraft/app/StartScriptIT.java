@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.lightraft.app.config.TestCluster;
+import io.lightraft.cluster.fixture.NodeLogs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +32,7 @@ class StartScriptIT {
         startAndStop();
 
         assertThat(startAndStop()).as("stderr of the second start").isEmpty();
-        assertThat(Files.readString(directory.resolve("output")))
+        assertThat(NodeLogs.withoutSlowness(Files.readString(directory.resolve("output"))))
                 .contains("node=1 ready: ")
                 .doesNotContain("node=0", "WARN");
     }

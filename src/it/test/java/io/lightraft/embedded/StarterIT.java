@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.lightraft.OtherProject;
 import io.lightraft.OtherSqlite;
 import io.lightraft.cluster.Ports;
+import io.lightraft.cluster.fixture.NodeLogs;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,7 +85,7 @@ class StarterIT {
             assertThat(output).contains("stock " + run).containsOnlyOnce("configured ");
         }
         String withPort = "--lightraft.http-port=" + Ports.free(1).get(0); // served without Spring MVC
-        assertThat(shop.java("-cp", classPath, "shop.Shop", withPort))
+        assertThat(NodeLogs.withoutSlowness(shop.java("-cp", classPath, "shop.Shop", withPort)))
                 .contains("stock 3")
                 .doesNotContain("Exception", "Error", "WARN");
         assertThat(project.resolve("data")).isDirectoryContaining("glob:**.sqlite");

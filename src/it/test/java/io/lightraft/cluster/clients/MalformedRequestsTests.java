@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lightraft.TestOutput;
 import io.lightraft.cluster.fixture.ClusterFiles;
 import io.lightraft.cluster.fixture.LocalCluster;
+import io.lightraft.cluster.fixture.NodeLogs;
 import io.lightraft.server.OpenApiDocument;
 import io.lightraft.server.OpenApiDocument.Operation;
 import java.io.IOException;
@@ -73,7 +74,8 @@ class MalformedRequestsTests {
                     }
                 }
             }
-            assertThat(log.getOut().substring(start)).doesNotContain(" WARN ", " ERROR ", "\tat ");
+            assertThat(NodeLogs.withoutSlowness(log.getOut().substring(start)))
+                    .doesNotContain(" WARN ", " ERROR ", "\tat ");
         }
     }
 

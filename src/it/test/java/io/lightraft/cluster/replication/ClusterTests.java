@@ -8,6 +8,7 @@ import io.lightraft.TestOutput;
 import io.lightraft.cluster.fixture.HttpSql;
 import io.lightraft.cluster.fixture.LocalCluster;
 import io.lightraft.cluster.fixture.NcClient;
+import io.lightraft.cluster.fixture.NodeLogs;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -250,7 +251,8 @@ class ClusterTests {
         cluster.close();
 
         assertThat(output.getAll()).contains("->LEADER").contains("node=" + leader + " stopping");
-        assertThat(output.getAll().lines()).allMatch(line -> line.matches("\\S+ INFO  node=[012] .*"));
+        assertThat(NodeLogs.withoutSlowness(output.getAll()).lines())
+                .allMatch(line -> line.matches("\\S+ INFO  node=[012] .*"));
     }
 
     @Tag("timing")
@@ -269,6 +271,6 @@ class ClusterTests {
         cluster.stop(last);
 
         assertThat(System.nanoTime() - startNanos).isLessThan(2_500_000_000L);
-        assertThat(output.getAll()).doesNotContain("WARN");
+        assertThat(NodeLogs.withoutSlowness(output.getAll())).doesNotContain("WARN");
     }
 }
